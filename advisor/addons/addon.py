@@ -145,6 +145,11 @@ class Installation:
         return next((addon for addon in self.addons if addon.name == name), None)
 
     @property
+    def unsupported_titles(self) -> tuple[str, ...]:
+        """The add-ons that cannot be installed."""
+        return tuple(addon.title for addon in self.addons if addon.unsupported)
+
+    @property
     def manual_steps(self) -> tuple[ManualStep, ...]:
         """The manual steps of all add-ons."""
         return tuple(step for addon in self.addons for step in addon.manual_steps)

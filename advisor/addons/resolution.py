@@ -28,6 +28,7 @@ from advisor.addons.template import Variables
 from advisor.addons.variables import build_variables
 from advisor.catalog import Catalog
 from advisor.model.design import Design
+from advisor.model.sentences import join_words
 from advisor.model.vocabulary import PodSecurity
 from advisor.versions import minor_version
 
@@ -39,8 +40,12 @@ PLACEHOLDER: Final = re.compile(r"\$\{([A-Z][A-Z0-9_]*)\}")
 
 _REMOVABLE_STAGES: Final = ("ingress", "platform")
 _SYSTEM_NAMESPACE: Final = "kube-system"
-_DESCRIPTIVE_KEYS: Final = ("title", "namespace", "service_account", "iam", "pods", "endpoints")
-"""What remains of an add-on that cannot be installed. Its IAM role serves a manual installation."""
+_DESCRIPTIVE_KEYS: Final = (
+    "title", "namespace", "service_account", "iam", "pods", "endpoints", "buckets", "aws_resources",
+)  # fmt: skip
+"""What remains of an add-on that cannot be installed. A running or manual installation needs it."""
+_STACK_PLACEHOLDERS: Final = frozenset({"EFS_ID"})
+"""These remain too, because a stack has resources for as long as an add-on uses them."""
 
 
 def resolve(design: Design, catalog: Catalog, target: Target) -> Installation:
@@ -62,6 +67,18 @@ def resolve(design: Design, catalog: Catalog, target: Target) -> Installation:
     used = {name for addon in addons for name in addon.placeholders}
     missing = {name: field for name, field in ANSWER_FIELDS.items() if name in used}
     return Installation(tuple(addons), missing, IngressFacts(design, target).protections)
+
+
+def describe_missing_releases(titles: Sequence[str], kubernetes: str) -> str:
+    """Name the add-ons that cannot be installed, and say what to do; empty if there are none."""
+    if not titles:
+        return ""
+    return (
+        f"{join_words(titles)} {'have' if titles[1:] else 'has'} no known release for Kubernetes "
+        f"{minor_version(kubernetes)}. An export does not install, upgrade or remove such an "
+        "add-on. Change kubernetes.version, update k8s-advisor, or manage the add-on yourself "
+        "and run the scripts with MANUAL_ADDONS=yes."
+    )
 
 
 def get_role_placeholder(addon: str) -> str:
@@ -190,7 +207,9 @@ def _build_addon(
     unsupported: str | None,
 ) -> Addon:
     default_removal = Removal.UNINSTALL if entry["stage"] in _REMOVABLE_STAGES else Removal.MANUAL
+    kept: frozenset[str] = frozenset()
     if unsupported:
+        kept = _STACK_PLACEHOLDERS.intersection(PLACEHOLDER.findall(json.dumps(entry)))
         entry = {key: entry[key] for key in _DESCRIPTIVE_KEYS if key in entry}
     if context["native"]:
         entry = {key: entry[key] for key in entry if key not in ("chart", "values", "urls")}
@@ -229,5 +248,5 @@ def _build_addon(
         pods=tuple(AddonPods(name, **each) for each in entry.get("pods", ())),
         delivers=tuple(entry.get("delivers", ())),
         manual_steps=tuple(ManualStep(**each) for each in entry.get("manual_steps", ())),
-        placeholders=frozenset(PLACEHOLDER.findall(json.dumps(entry))) - {"RANDOM"},
+        placeholders=kept.union(PLACEHOLDER.findall(json.dumps(entry))) - {"RANDOM"},
     )

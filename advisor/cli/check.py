@@ -154,6 +154,8 @@ def _check_uncached(
     if baseline_file and per_cluster:
         _print_with_baseline(checked, variant, baseline_file, common)
     else:
+        if warnings := _format_addon_warnings([r for each in checked for r in each.results]):
+            print_status(warnings.strip())
         _print_ci_report(inputs, variant, fail_on or context.settings.fail_on, context)
     if len(checked) < len(inputs) or any(outcome.failures for outcome in checked):
         return ExitCode.USAGE
@@ -186,9 +188,12 @@ def _render(cluster: api.Cluster, common: CommonOptions) -> dict[str, str]:
     from advisor.report.check.result import check_data
 
     result = api.check(cluster)
+    data = check_data(result) | scheduling_data(cluster) | input_data(cluster)
+    if result.addon_warning:
+        data["input_warnings"].append(result.addon_warning)
     return {
         **_render_result(result, common),
-        "json": json_line(check_data(result) | scheduling_data(cluster) | input_data(cluster)),
+        "json": json_line(data),
         "fails_at": " ".join(filter(result.fails, SEVERITIES)),
         "fail_on": cluster.context.settings.fail_on,
     }
@@ -219,6 +224,7 @@ def _render_several(
 
     screen, options = detect_screen(), [*common.list_value_options(), *common.list_rule_options()]
     text, listed = summarize_checks(*checked, screen, options)
+    text += _format_addon_warnings(checked.results)
     details = list(format_finding_details(listed, screen))
     details.append(
         format_unread_details(checked.whole, [r.cluster for r in checked.results], screen)
@@ -239,6 +245,7 @@ def _render_result(
 
     cluster, screen = result.cluster, detect_screen()
     text, listed = summarize_check(result, screen, common.list_rule_options())
+    text += _format_addon_warnings([result])
     details = (
         *format_finding_details(listed, screen),
         format_minor_gaps(cluster.design, screen),
@@ -246,6 +253,12 @@ def _render_result(
         *_format_control_details(cluster, with_table=False),
     )
     return {"text": text + note, "verbose": append_details(text + note, details, screen)}
+
+
+def _format_addon_warnings(results: Sequence[api.CheckResult]) -> str:
+    warnings = dict.fromkeys(result.addon_warning for result in results if result.addon_warning)
+    lines = list(detect_screen().wrap_each(f"Warning: {warning}" for warning in warnings))
+    return "\n".join(["", *lines, ""]) if lines else ""
 
 
 def _format_control_details(cluster: api.Cluster, *, with_table: bool) -> list[list[str]]:

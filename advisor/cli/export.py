@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import replace
-from pathlib import Path
+from functools import partial
 from typing import TYPE_CHECKING
 
 import click
@@ -32,6 +31,7 @@ from advisor.errors import ExitCode
 
 if TYPE_CHECKING:
     from advisor.actions.editing.write_back import WriteBack
+    from advisor.actions.export.plan import ExportPlan, FileExport
     from advisor.actions.export.request import ExportRequest
     from advisor.report.export import ExportView
 
@@ -98,83 +98,65 @@ def print_export(
     dry_run: bool = False,
 ) -> int:
     """Write an export to stdout, a file or a directory, and return the exit code."""
+    from advisor.actions.export.plan import OVERWRITE, Override, RejectedExport, plan_export
     from advisor.actions.export.request import ExportRequest
-    from advisor.report.export import ExportView, describe_unwritten_files, format_approximations
     from advisor.store.designs import DesignStore
 
-    output = None if output == "-" else output
     request = ExportRequest.from_cluster(cluster, DesignStore())
-    write_back = _plan_write_back(request, target, output, tool_version, overwrite=overwrite)
-    if write_back is not None and write_back.source.text is None:
-        # No export is merged, so none is needed.
-        return _save_write_back(cluster, write_back, dry_run=dry_run)
-    result = api.export(cluster, target, tool_version=tool_version)
-    if write_back is not None:
-        result = replace(result, warning="", risks=(), refused=result.added_errors, other_errors=())
-    if not _report_problems(result, force=force):
-        return ExitCode.FINDINGS
-    view = ExportView(detect_screen(stderr=True), cluster.imported is None)
-    if write_back is not None:
-        if output and write_back.source.is_copy:
-            from advisor.actions.export.file import reject_outdated_names
-
-            reject_outdated_names(request, result.export, Path(output))
-        for line in view.screen.wrap(describe_unwritten_files(result.export.files)):
-            print_status(line)
-        return _save_write_back(cluster, write_back, dry_run=dry_run)
-    _write_export(cluster, request, result, output, view, overwrite=overwrite, dry_run=dry_run)
-    if verbose:
-        report_details(cluster, format_approximations(result.export, view))
-    return ExitCode.OK
-
-
-def _write_export(
-    cluster: api.Cluster,
-    request: ExportRequest,
-    result: api.ExportResult,
-    output: str | None,
-    view: ExportView,
-    *,
-    overwrite: bool,
-    dry_run: bool,
-) -> None:
-    from advisor.actions.export.design import is_directory_output
-    from advisor.report.export import format_file_export
-
-    if output is None:
-        click.echo(result.export.text, nl=False)
-        print_report(format_file_export(result.export, "", view), stderr=True)
-        return
-    from advisor.actions.export.file import check_destination, render_file  # slow to import
-    from advisor.cli.export_folder import print_diff, write_folder
-
-    path, is_folder = Path(output), is_directory_output(output)
-    check_destination(request, result.export, path, is_folder=is_folder, overwrite=overwrite)
-    if is_folder:
-        write_folder(cluster, request, result, path, view, overwrite=overwrite, dry_run=dry_run)
-    elif dry_run:
-        print_diff(path, render_file(result.export, path))
-        print_status("Nothing was written.")
-    else:
-        _write_main_file(request, result, path, view)
-        _record_restored_file(cluster, request, result.export.target, path)
-
-
-def _plan_write_back(
-    request: ExportRequest, target: str, output: str | None, version: str | None, *, overwrite: bool
-) -> WriteBack | None:
-    if output is None or request.source is None:
-        return None
-    from advisor.actions.editing.write_back import ConflictingEditsError
-    from advisor.actions.export.file import plan_export_write_back
-
+    overrides = OVERWRITE if overwrite else Override.NOTHING
     try:
-        return plan_export_write_back(
-            request, target, Path(output), tool_version=version or "", overwrite=overwrite
+        plan = plan_export(
+            request,
+            target,
+            None if output == "-" else output,
+            partial(api.export, cluster, target, tool_version=tool_version),
+            tool_version=tool_version or "",
+            overrides=overrides | Override.ERRORS if force else overrides,
+            is_preview=dry_run,
         )
-    except ConflictingEditsError as error:
-        hint = f"{error.hint} Or add --overwrite to write the values of the design."
-        raise ConflictingEditsError(error.message, hint=hint) from None
+    except api.AdvisorError as error:
+        raise _offer_overwriting(error) from None
+    if plan.result is not None:
+        _report_problems(plan.result, is_rejected=isinstance(plan, RejectedExport))
+    return _carry_out(cluster, request, plan, verbose=verbose, dry_run=dry_run)
+
+
+def _offer_overwriting(error: api.AdvisorError) -> api.AdvisorError:
+    from advisor.actions.editing.write_back import ConflictingEditsError
+
+    if not isinstance(error, ConflictingEditsError):
+        return error
+    hint = f"{error.hint} Or add --overwrite to write the values of the design."
+    return ConflictingEditsError(error.message, hint=hint)
+
+
+def _carry_out(
+    cluster: api.Cluster, request: ExportRequest, plan: ExportPlan, *, verbose: bool, dry_run: bool
+) -> int:
+    from advisor.actions.export import plan as plans
+    from advisor.report import export as report
+
+    view = report.ExportView(detect_screen(stderr=True), cluster.imported is None)
+    match plan:
+        case plans.RejectedExport():
+            return ExitCode.FINDINGS
+        case plans.WriteBackExport():
+            files = plan.result.export.files if plan.result else ()
+            for line in view.screen.wrap(report.describe_unwritten_files(files)):
+                print_status(line)
+            return _save_write_back(cluster, plan.write_back, dry_run=dry_run)
+        case plans.StreamExport():
+            click.echo(plan.result.text, nl=False)
+            print_report(report.format_file_export(plan.result.export, "", view), stderr=True)
+        case plans.FileExport():
+            _write_main_file(cluster, request, plan, view, dry_run=dry_run)
+        case plans.FolderExport():
+            from advisor.cli.export_folder import write_folder
+
+            write_folder(cluster, request, plan.folder, view, dry_run=dry_run)
+    if verbose:
+        report_details(cluster, report.format_approximations(plan.result.export, view))
+    return ExitCode.OK
 
 
 def _save_write_back(cluster: api.Cluster, write_back: WriteBack, *, dry_run: bool) -> int:
@@ -210,23 +192,7 @@ def _save_write_back(cluster: api.Cluster, write_back: WriteBack, *, dry_run: bo
     return ExitCode.OK
 
 
-def _record_restored_file(
-    cluster: api.Cluster, request: ExportRequest, target: str, path: Path
-) -> None:
-    """If the export has filled in for the recorded file, that file is the design's new base."""
-    source = request.source
-    if not (source and source.location and Path(source.location.path).resolve() == path.resolve()):
-        return
-    from advisor.actions.editing.saving import save_export_write_back
-
-    with suppress(api.AdvisorError):  # the next export tries again, and reports the reason
-        write_back = _plan_write_back(request, target, str(path), None, overwrite=False)
-        if write_back is not None and not write_back.edits:
-            save_export_write_back(cluster, write_back, request.store)
-
-
-def _report_problems(result: api.ExportResult, *, force: bool) -> bool:
-    """Print the warnings and rejections, and return whether to go on."""
+def _report_problems(result: api.ExportResult, *, is_rejected: bool) -> None:
     from advisor.report.export import describe_outdated_values, format_edit_risks
     from advisor.report.wording.findings import finding_lines
 
@@ -241,26 +207,42 @@ def _report_problems(result: api.ExportResult, *, force: bool) -> bool:
         print_status(f"{result.refusal}:")
     for finding in result.refused:
         print_status("\n".join(["", *finding_lines(finding, screen=screen)]))
-    if result.refused and not force:
+    if is_rejected:
         print_status(
             "\nNothing was exported. Fix the findings above, or use --force to export anyway."
         )
-        return False
-    if result.export.version_warning:
-        print_status("\n".join(screen.wrap(f"Warning: {result.export.version_warning}")))
+        return
+    for warning in result.version_warnings:
+        print_status("\n".join(screen.wrap(f"Warning: {warning}")))
     for finding in result.other_errors:
         warning = f"Warning: the design has the error {finding.rule}. {finding.title}."
         print_status("\n".join(screen.wrap(warning)))
-    return True
 
 
 def _write_main_file(
-    request: ExportRequest, result: api.ExportResult, path: Path, view: ExportView
+    cluster: api.Cluster,
+    request: ExportRequest,
+    plan: FileExport,
+    view: ExportView,
+    *,
+    dry_run: bool,
 ) -> None:
-    from advisor.actions.export.file import write_export_file
+    from advisor.actions.export.file import render_file, write_export_file
+    from advisor.actions.export.plan import plan_new_base
+    from advisor.cli.export_folder import print_diff
     from advisor.report.export import format_file_export
     from advisor.store.files import format_path
 
-    notes = write_export_file(request, result.export, path)
+    exported, path = plan.result.export, plan.path
+    if dry_run:
+        print_diff(path, render_file(exported, path))
+        print_status("Nothing was written.")
+        return
+    notes = write_export_file(request, exported, path)
     verdict = "\n".join((f"Wrote {format_path(path)}.", *notes))
-    print_report(format_file_export(result.export, verdict, view), stderr=True)
+    print_report(format_file_export(exported, verdict, view), stderr=True)
+    if base := plan_new_base(request, plan):
+        from advisor.actions.editing.saving import save_export_write_back
+
+        with suppress(api.AdvisorError):  # the next export tries again, and reports the reason
+            save_export_write_back(cluster, base, request.store)

@@ -7,11 +7,10 @@ from pathlib import Path
 import click
 
 from advisor import api
-from advisor.actions.export.design_file import DesignPlace
 from advisor.actions.export.folder import (
     FolderUpdate,
-    preview_export_directory,
-    updating_export_directory,
+    PlannedFolder,
+    write_planned_folder,
 )
 from advisor.actions.export.request import ExportRequest
 from advisor.cli.output import detect_screen, print_report
@@ -28,19 +27,15 @@ from advisor.store.files import format_path, read_destination
 def write_folder(
     cluster: api.Cluster,
     request: ExportRequest,
-    result: api.ExportResult,
-    path: Path,
+    planned: PlannedFolder,
     view: ExportView,
     *,
-    overwrite: bool,
     dry_run: bool,
 ) -> None:
-    """Write all files to ``path``. With ``dry_run``, print their diff instead."""
-    catalog, place = request.catalog, DesignPlace(request.design_file, request.store)
-    export, screen = result.export, view.screen
+    """Write all files. With ``dry_run``, print their diff instead."""
+    path, update, screen = planned.path, planned.update, view.screen
+    notice, *details = _format_update(cluster, request, update, planned.place.is_in(path), screen)
     if dry_run:
-        update = preview_export_directory(export, path, catalog, overwrite=overwrite, place=place)
-        notice, *details = _format_update(cluster, request, update, place.is_in(path), screen)
         print_report(join_blocks(notice, *details), stderr=True)
         for name, data in update.new_contents:
             print_diff(path / name, data.decode())
@@ -48,20 +43,17 @@ def write_folder(
         verdict = f"Nothing was written. The export would change {count} in {format_path(path)}."
         print_report(verdict + "\n", stderr=True)
         return
-    with updating_export_directory(
-        export, path, catalog, overwrite=overwrite, place=place
-    ) as update:
-        notice, *details = _format_update(cluster, request, update, place.is_in(path), screen)
-        summary = format_folder_export(update.export, path, update.written, screen)
-        if not update.new_contents:
-            summary[0] = screen.paint(f"{format_path(path)} is up to date.", Style.BOLD)
-        text = join_blocks(
-            notice,
-            summary,
-            *details,
-            format_placeholders(update.export, view),
-            list(format_apply_steps(update, screen, path)),
-        )
+    summary = format_folder_export(update.export, path, update.written, screen)
+    if not update.new_contents:
+        summary[0] = screen.paint(f"{format_path(path)} is up to date.", Style.BOLD)
+    text = join_blocks(
+        notice,
+        summary,
+        *details,
+        format_placeholders(update.export, view),
+        list(format_apply_steps(update, screen, path)),
+    )
+    write_planned_folder(planned)
     print_report(text, stderr=True)
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from advisor.addons.addon import Addon, Manifest
-from advisor.addons.resolution import resolve
+from advisor.addons.resolution import describe_missing_releases, resolve
 from advisor.addons.target import Distribution, Target, infer_target
 from advisor.catalog import Catalog
 from advisor.formats.exporting.comments import CommentedValue
@@ -54,6 +54,12 @@ def join_export(cluster: JoinedCluster) -> JoinedCluster:
     )
     installed = {each.name: each for each in addons if each.native or each.chart or each.urls}
     return JoinedCluster(design, joined, catalog, Export(installed, frozenset(objects)))
+
+
+def describe_unsupported_addons(design: Design, catalog: Catalog) -> str:
+    """Return the warning of the design's export about add-ons without a release, if it has one."""
+    installation = resolve(design, catalog, _describe_target(design))
+    return describe_missing_releases(installation.unsupported_titles, design.kubernetes.version)
 
 
 def _describe_target(design: Design) -> Target:

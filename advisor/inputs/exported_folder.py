@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Final
 
 from advisor.errors import AdvisorError
 from advisor.formats.input_files import DESIGN_FILE
@@ -13,10 +14,12 @@ from advisor.model.text import convert_to_utf8
 from advisor.store.output_folder import (
     RECORD,
     FolderRecord,
-    hash_content,
     parse_folder_record,
     parse_merged_records,
 )
+
+KIND: Final = "export"
+"""Under this name, the record lists the files of an export."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +35,8 @@ class ExportedFolder:
     """None if the folder has no design file."""
     edited_files: tuple[str, ...]
     """The generated files that were changed since."""
+    edited_data: Mapping[str, bytes] = field(default_factory=dict)
+    """The content of the ``edited_files``."""
 
     @property
     def design_file(self) -> Path:
@@ -41,7 +46,7 @@ class ExportedFolder:
     @property
     def digests(self) -> Mapping[str, str]:
         """Of the generated files, by name."""
-        return self.record.digests.get("export", {})
+        return self.record.digests.get(KIND, {})
 
     @property
     def retired_files(self) -> list[str]:
@@ -53,7 +58,8 @@ class ExportedFolder:
 
     def cache_key(self) -> tuple[str | bytes, ...]:
         """Return everything about the folder that can affect a result."""
-        return (repr(self.record), str(self.is_merged), self.design_data or b"", *self.edited_files)
+        edits = (*self.edited_files, *self.edited_data.values())
+        return (repr(self.record), str(self.is_merged), self.design_data or b"", *edits)
 
     def has_generated(self, file: Path) -> bool:
         """Return whether ``file``, which lies in the folder itself, is part of the last export."""
@@ -75,19 +81,18 @@ def read_exported_folder(path: Path, access: DiskAccess) -> ExportedFolder | Non
         return None  # the next export reports a damaged record
     file = path / DESIGN_FILE
     data = access.read_bytes(file) if access.allows(file) and access.is_file(file) else None
-    folder = ExportedFolder(path, record, whole is None, data, ())
-    edited = _list_edited_files(path, folder.digests, access) if whole else ()
-    return replace(folder, edited_files=tuple(edited))
+    edited = dict(_read_edited_files(path, record, access)) if whole else {}
+    return ExportedFolder(path, record, whole is None, data, tuple(edited), edited)
 
 
-def _list_edited_files(
-    folder: Path, digests: Mapping[str, str], access: DiskAccess
-) -> Iterator[str]:
-    for name, digest in digests.items():
+def _read_edited_files(
+    folder: Path, record: FolderRecord, access: DiskAccess
+) -> Iterator[tuple[str, bytes]]:
+    for name in record.digests.get(KIND, {}):
         is_inside = not Path(name).is_absolute() and ".." not in Path(name).parts
         content = _read_if_present(folder / name, access) if is_inside else None
-        if content is not None and hash_content(convert_to_utf8(content)) != digest:
-            yield name
+        if content is not None and not record.has_content(KIND, name, convert_to_utf8(content)):
+            yield name, content
 
 
 def _read_if_present(path: Path, access: DiskAccess) -> bytes | None:

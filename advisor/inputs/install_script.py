@@ -21,7 +21,7 @@ _INSTALL_COMMAND: Final = LazyPattern(
 _DEPLOY_COMMAND: Final = LazyPattern(r"^ +deploy_stack \S+ +(aws/addons\.yaml)", re.MULTILINE)
 _WITHOUT_VALUES: Final = LazyPattern(r"^WITHOUT_VALUES=(.*)", re.MULTILINE)
 _AUTOSCALER: Final = "cluster-autoscaler"
-_SCALES_CLUSTER_API: Final = LazyPattern(r"^cloudProvider: clusterapi\b", re.MULTILINE)
+_SCALES_CLUSTER_API: Final = LazyPattern(r"^[^#\n]*\bcloudProvider\W+clusterapi\b", re.MULTILINE)
 
 
 class ScriptChart(NamedTuple):

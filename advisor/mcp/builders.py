@@ -422,7 +422,7 @@ def build_export_response(
             for finding in result.refused
         ],
         unsupported=result.unsupported,
-        notes=[*filter(None, [result.warning, result.export.version_warning]), *result.risks],
+        notes=[*filter(None, [result.warning, *result.version_warnings]), *result.risks],
     )
 
 

@@ -84,6 +84,17 @@ def describe_expired_version(design: Design, catalog: Catalog, today: date) -> s
     )
 
 
+def may_lack_addon_releases(design: Design, catalog: Catalog, today: date) -> bool:
+    """Return whether a chart has no release for the version. The tool may bring its own.
+
+    Past the end of support, the version itself is the problem.
+    """
+    version = minor_version(design.kubernetes.version)
+    if catalog.calendar.support_state(version, today, _get_component(design)) is SupportState.ENDED:
+        return False
+    return not all(_is_in_any_range(version, ranges) for ranges in list_chart_ranges(design))
+
+
 def _get_component(design: Design) -> str:
     return "eks" if design.control_plane.managed else "kubernetes"
 

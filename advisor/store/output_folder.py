@@ -1,7 +1,7 @@
 """Write generated files to a folder without losing anything that the user wrote or edited.
 
 A record in the folder has the digest of each generated file. Only a file that still matches it is
-replaced without asking.
+replaced without asking. A second digest recognizes a file that was only reformatted.
 """
 
 from __future__ import annotations
@@ -11,16 +11,18 @@ import json
 import os
 import re
 import stat
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from enum import Enum, auto
 from itertools import count
 from pathlib import Path
+from types import MappingProxyType
 from typing import Any, Final, NamedTuple
 
 from advisor.errors import StorageError
 from advisor.model.text import printable
+from advisor.store.content_digests import MARKDOWN, compute_content_digest, has_same_content
 from advisor.store.files import (
     compute_digest,
     create_storage_error,
@@ -86,6 +88,23 @@ class FolderRecord(NamedTuple):
     """By kind and file name."""
     export: Any = None
     """JSON data about the exported cluster. Earlier releases wrote none."""
+    contents: Mapping[str, _Digests] = MappingProxyType({})
+    """Like ``digests``, from ``compute_content_digest``. Earlier releases wrote none."""
+
+    def get_content_digest(self, kind: str, name: str) -> str | None:
+        """Return the entry of ``contents``, if there is one."""
+        return self.contents.get(kind, {}).get(name)
+
+    def has_bytes(self, kind: str, name: str, data: bytes) -> bool:
+        """Return whether ``data`` is the file exactly as it was generated."""
+        return self.digests.get(kind, {}).get(name) == hash_content(data)
+
+    def has_content(self, kind: str, name: str, data: bytes) -> bool:
+        """Like ``has_bytes``, but ``data`` may be reformatted."""
+        if self.has_bytes(kind, name, data):
+            return True
+        digest = self.get_content_digest(kind, name)
+        return digest is not None and digest == compute_content_digest(name, data)
 
 
 @dataclass(frozen=True, slots=True)
@@ -210,15 +229,17 @@ def plan_folder_write(
     recorded = earlier.digests.get(kind.name, {})
     kept = [file.name for file in files if is_kept(folder, file, kind, record)]
     generated = [file for file in files if file.name not in kept]
-    changed = [file for file in generated if not _is_up_to_date(folder / file.name, file)]
+    changed = [file for file in generated if _needs_writing(folder, file, kind, earlier)]
     unread = (file for file in changed if file.replace is Replace.IF_UNEDITED)
-    edited = [file.name for file in unread if _is_edited(folder / file.name, file, recorded)]
+    edited = [file.name for file in unread if _is_edited(folder, file, kind, earlier)]
     leftovers = _find_leftovers(folder, recorded, files)
-    dropped = _list_edited_leftovers(folder, leftovers) if kind.keeps_edits else ()
-    if (edited or dropped) and not (
-        overwrite or (record is None and is_earlier_output(folder, kind))
-    ):
-        raise EditedFilesError(folder, edited, dropped)
+    dropped = _list_edited_leftovers(folder, leftovers, kind, earlier) if kind.keeps_edits else ()
+    conflicts = [
+        [name for name in names if not _may_be_reformatted_markdown(name, kind, earlier)]
+        for names in (edited, dropped)
+    ]
+    if any(conflicts) and not (overwrite or (record is None and is_earlier_output(folder, kind))):
+        raise EditedFilesError(folder, *conflicts)
 
     edited += (file.name for file in changed if file.replace is Replace.WITH_COPY)
     copied = edited
@@ -228,9 +249,9 @@ def plan_folder_write(
     copies_folder = _choose_copies_folder(folder) if copied else ""
     copy_names = {name: f"{copies_folder}/{name}{COPY_SUFFIX}" for name in copied}
     # An edited leftover is the user's file from now on, and does not stop the next write.
-    digests = {name: digest for name, digest in leftovers.items() if name not in dropped}
-    digests |= {file.name: hash_content(file.data) for file in files if not file.is_user_owned}
-    new_record = FolderRecord(earlier.digests | {kind.name: digests}, export or earlier.export)
+    unedited = {name: digest for name, digest in leftovers.items() if name not in dropped}
+    new_record = _record_files(earlier, kind, files, unedited)
+    new_record = new_record._replace(export=export or earlier.export)
     bookkeeping = _list_bookkeeping_files(folder, new_record, copied)
     replacements = [
         _plan_replacement(folder, file, copy_names.get(file.name, ""))
@@ -246,6 +267,29 @@ def plan_folder_write(
         edited_leftovers=dropped,
     )
     return FolderWrite(result, tuple(replacements))
+
+
+def _record_files(
+    earlier: FolderRecord, kind: OutputKind, files: Sequence[OutputFile], leftovers: _Digests
+) -> FolderRecord:
+    digests = dict(leftovers)
+    contents = {name: earlier.get_content_digest(kind.name, name) for name in leftovers}
+    for name, data in ((file.name, file.data) for file in files if not file.is_user_owned):
+        digests[name] = hash_content(data)
+        contents[name] = earlier.get_content_digest(kind.name, name)
+        if not (contents[name] and earlier.has_bytes(kind.name, name, data)):
+            contents[name] = compute_content_digest(name, data)
+    known = {name: digest for name, digest in contents.items() if digest}
+    return earlier._replace(
+        digests=earlier.digests | {kind.name: digests},
+        contents={**earlier.contents, kind.name: known},
+    )
+
+
+def _may_be_reformatted_markdown(name: str, kind: OutputKind, record: FolderRecord) -> bool:
+    """The record of an earlier release cannot tell. Markdown deploys nothing, so a copy will do."""
+    is_generated = name.endswith(MARKDOWN) and name in record.digests.get(kind.name, {})
+    return is_generated and record.get_content_digest(kind.name, name) is None
 
 
 def read_record(folder: Path, *, overwrite: bool = False) -> FolderRecord | None:
@@ -273,7 +317,8 @@ def parse_folder_record(content: bytes | str) -> FolderRecord | None:
     try:
         data = json.loads(content)
         digests = {kind: dict(files.items()) for kind, files in data["sha256"].items()}
-        return FolderRecord(digests, data.get("export"))
+        contents = {kind: dict(files.items()) for kind, files in data.get("contents", {}).items()}
+        return FolderRecord(digests, data.get("export"), contents)
     except (ValueError, TypeError, KeyError, AttributeError, RecursionError):
         return None
 
@@ -292,9 +337,10 @@ def is_kept(folder: Path, file: OutputFile, kind: OutputKind, record: FolderReco
         return file.replace is Replace.NEVER
     if file.is_user_owned:
         return path.exists()
-    recorded = record.digests.get(kind.name, {}) if record else {}
-    is_unchanged = recorded.get(file.name) == hash_content(file.data)
-    return kind.keeps_edits and is_unchanged and path.is_file() and _is_edited(path, file, recorded)
+    if not (kind.keeps_edits and record and path.is_file()):
+        return False
+    is_edited = _is_edited(folder, file, kind, record)
+    return is_edited and record.has_content(kind.name, file.name, file.data)
 
 
 def _list_bookkeeping_files(
@@ -305,10 +351,8 @@ def _list_bookkeeping_files(
         "in it to the next export."
     )
     export = {"export": record.export} if record.export else {}
-    text = (
-        json.dumps({"about": about, "sha256": record.digests, **export}, indent=1, sort_keys=True)
-        + "\n"
-    )
+    data = {"about": about, "sha256": record.digests, "contents": record.contents, **export}
+    text = json.dumps(data, indent=1, sort_keys=True) + "\n"
     if not _is_up_to_date(folder / RECORD, file := OutputFile(RECORD, text.encode())):
         yield file
     gitignore = f"{COPIES_FOLDER}/.gitignore"
@@ -327,13 +371,30 @@ def _is_up_to_date(path: Path, file: OutputFile) -> bool:
     return content == file.data and (not file.is_executable or os.access(path, os.X_OK))
 
 
-def _is_edited(path: Path, file: OutputFile, recorded: _Digests) -> bool:
+def _needs_writing(folder: Path, file: OutputFile, kind: OutputKind, record: FolderRecord) -> bool:
+    """A file keeps the team's formatting for as long as it says what the new one does."""
+    path = folder / file.name
+    if _is_up_to_date(path, file):
+        return False
+    content = read_content(path)
+    if content is None or file.is_executable or file.is_user_owned:
+        return True
+    is_untouched = record.digests.get(kind.name, {}).get(file.name) == compute_digest(content)
+    return is_untouched or not has_same_content(file.name, content, file.data)
+
+
+def _is_edited(folder: Path, file: OutputFile, kind: OutputKind, record: FolderRecord) -> bool:
+    path = folder / file.name
     if not os.path.lexists(path):
         return False
     content = read_content(path)
     if content is None or path.is_symlink():
         return True
-    return hash_content(content) not in (recorded.get(file.name), hash_content(file.data))
+    return not (
+        hash_content(content) == hash_content(file.data)
+        or record.has_content(kind.name, file.name, content)
+        or has_same_content(file.name, content, file.data)
+    )
 
 
 def hash_content(data: bytes) -> str:
@@ -358,13 +419,15 @@ def _find_leftovers(folder: Path, recorded: _Digests, files: Sequence[OutputFile
     }
 
 
-def _list_edited_leftovers(folder: Path, leftovers: _Digests) -> tuple[str, ...]:
+def _list_edited_leftovers(
+    folder: Path, leftovers: _Digests, kind: OutputKind, record: FolderRecord
+) -> tuple[str, ...]:
     """What such a file configured may have moved to another one, which would undo the edit."""
     return tuple(
         name
-        for name, digest in sorted(leftovers.items())
+        for name in sorted(leftovers)
         if is_inside_folder(folder, name)
-        and hash_content(read_content(folder / name) or b"") != digest
+        and not record.has_content(kind.name, name, read_content(folder / name) or b"")
     )
 
 

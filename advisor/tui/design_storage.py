@@ -14,7 +14,7 @@ from advisor.model.design import Design
 from advisor.recommend.estimates import mark_default_estimates
 from advisor.session import apply_changes
 from advisor.store.designs import SavedDesignFile
-from advisor.store.files import compute_digest, is_path, read_destination, slugify_design_name
+from advisor.store.files import compute_digest, is_path, slugify_design_name
 from advisor.store.origins import find_design_folder, make_relative, save_original_file
 from advisor.store.recovery import Autosave, RecoveredDesign
 
@@ -67,12 +67,6 @@ class DesignStorage:
         if is_path(reference):
             return Path(reference).expanduser()
         return self._store.folder / f"{reference}.yaml"
-
-    def has_changed_on_disk(self) -> bool:
-        """Return whether someone has changed the design's file since it was opened or saved."""
-        file = self.design_file
-        data = read_destination(file) if file else b""
-        return bool(data) and compute_digest(data) != self._digest
 
     @property
     def save_status(self) -> str:

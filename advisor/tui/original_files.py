@@ -132,7 +132,15 @@ class OriginalFiles:
         from advisor.actions.export.request import ExportRequest
 
         services = self._catalog, self._work.session.evaluate, self._environment, self._store
-        return ExportRequest(self._work.design, self.source, self._storage.design_file, *services)
+        saved = self._storage.saved_file
+        return ExportRequest(
+            self._work.design,
+            self.source,
+            self._storage.design_file,
+            *services,
+            opened=self._work.opened,
+            digest=saved.digest if saved else None,
+        )
 
     def preview_write_back(self, design: Design) -> WriteBack | None:
         """Return the edits of ``files`` for ``design``; None without files. Raises on failure."""

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping
 from typing import Any, Final, NamedTuple
 
+from advisor.catalog import bundled
 from advisor.errors import NotFoundError
 from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
@@ -51,7 +52,7 @@ from advisor.plan.provisioning import (
     vpc_exists,
 )
 from advisor.plan.reserved_enis import uses_eni_configs
-from advisor.versions import parse_major_minor
+from advisor.versions import parse_major_minor, parse_version
 
 TOOLS_THAT_REPLACE_MEMBERS: Final = frozenset({Tool.CAPA, Tool.KUBEADM})
 """With these, a new control plane instance joins with an empty volume and etcd replicates to it."""
@@ -278,6 +279,13 @@ def _toggles_authenticator(change: ChangedField) -> bool:
     return before != after
 
 
+def _changes_kops_release(change: ChangedField) -> bool:
+    """A version without a patch number stands for any patch release."""
+    default = bundled().limit("kops.default_release").text
+    old, new = (parse_version(version or default) for version in (change.old, change.new))
+    return old[: len(new)] != new[: len(old)]
+
+
 CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     # The cluster before the change
     "eks": lambda change: change.before.control_plane.managed,
@@ -312,6 +320,7 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "adds-items": lambda change: not set(change.new or ()) <= set(change.old or ()),
     "removes-items": lambda change: not set(change.old or ()) <= set(change.new or ()),
     "downgrades": lambda change: parse_major_minor(change.new) < parse_major_minor(change.old),
+    "changes-kops-release": _changes_kops_release,
     "from-kubenet": lambda change: change.old == Cni.KUBENET,
     "switches-cilium-gateway": lambda change: "gateway-api-cilium" in (change.old, change.new),
     "reverts-auth-mode": lambda change: (

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from advisor import api
-from advisor.actions.export.folder import preview_export_directory, update_export_directory
+from advisor.actions.export.folder import update_export_directory
 from advisor.actions.export_history.changes import NEW_CLUSTER_FILE
 from advisor.catalog.snapshot import bundled
 from advisor.errors import StorageError
@@ -22,6 +22,7 @@ from advisor.store.output_folder import (
     DamagedRecordError,
 )
 from tests.support.exported_folders import answer_preset
+from tests.support.folder_previews import preview_export_directory
 
 CIDRS = "control_plane.endpoint.public_cidrs"
 NEW_VPC = {"network.vpc_cidr": "10.9.0.0/16"}

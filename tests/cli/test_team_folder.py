@@ -536,7 +536,7 @@ def test_the_printed_offers_keep_the_nodes_and_derive_them_again(team):
     team.run("ask", "shop", "--answer", "pods=400", "--recommended", "--keep-answers")
     offer = team.export("--dry-run", source="shop").partition("export again after")[2]
     team.run(*offer.partition("k8s-advisor ")[2].partition(" Nothing was")[0].split())
-    assert "the node groups go from" in (said := team.export(source="shop"))
+    assert '" goes from' in (said := team.export(source="shop"))
     assert "replaced" not in said.partition("Costs:")[0]
     after = read_design(DESIGN.read_bytes(), DESIGN_FILE)
     assert [p.instance_types for p in after.nodes.pools] == [before.nodes.pools[0].instance_types]

@@ -12,6 +12,7 @@ from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from tests.support.exported_folders import ExportedFolder, answer_preset
+from tests.support.formatters import reformat_folder
 
 pytestmark = pytest.mark.conformance
 
@@ -86,3 +87,26 @@ def test_an_edited_file_for_git_is_kept_by_the_script_and_by_an_export(tmp_path:
     assert (run.code, file.read_text()) == (0, edited)
     assert f"{COMMITTED} was edited" in run.output
     assert "targetRevision: 99.0.0" in run.input
+
+
+def test_a_reformatted_folder_installs_the_same_objects(tmp_path: Path) -> None:
+    folder = export_with(tmp_path, "flux")
+    objects = folder.toolbox.kubectl.objects
+    assert folder.run(INSTALL).code == 0
+    first = list(objects)
+    reformat_folder(folder.path, "\r\n")
+    committed = (folder.path / COMMITTED).read_bytes()
+    run = folder.run(INSTALL)
+    assert (run.code, "was edited" in run.output) == (0, False), run.output
+    applied = [[o for o in each if o["kind"] != "Namespace"] for each in (first, objects)]
+    assert applied[1] == applied[0] * 2
+    assert (folder.path / COMMITTED).read_bytes() == committed
+
+
+def test_a_missing_part_stops_the_script(tmp_path: Path) -> None:
+    folder = export_with(tmp_path, "flux")
+    file = folder.path / "addons/manifests.yaml"
+    file.write_text(file.read_text().replace("# Part: inventory\n", ""))
+    run = folder.run(INSTALL, "retired")
+    assert (run.code, folder.toolbox.kubectl.objects) == (1, [])
+    assert 'no content after a comment "# Part: inventory"' in run.output

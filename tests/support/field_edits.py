@@ -103,7 +103,12 @@ def list_edits(design):
 
 def list_changed_settings(first, second):
     """Return ``Kind.key.key`` for each changed setting, ``+Kind`` or ``-Kind`` for a resource."""
-    old, new = (_index_resources(export) for export in (first, second))
+    return compare_files(get_own_files(first), get_own_files(second))
+
+
+def compare_files(first, second):
+    """Like ``list_changed_settings``, for the text of files by name."""
+    old, new = _index_resources(first), _index_resources(second)
     found = {f"-{kind}" for kind, _ in old.keys() - new.keys()}
     found |= {f"+{kind}" for kind, _ in new.keys() - old.keys()}
     for key in old.keys() & new.keys():
@@ -122,13 +127,8 @@ def _iter_differences(old, new, path):
         yield path
 
 
-def _index_resources(export):
-    files = get_own_files(export)
-    if export.target == "terraform":
-        module = "\n".join(text for name, text in files.items() if name.endswith(".tf"))
-        found = _read_hcl(module)
-    else:
-        found = {}
+def _index_resources(files):
+    found = _read_hcl("\n".join(text for name, text in files.items() if name.endswith(".tf")))
     for name, text in files.items():
         if name.endswith(".yaml"):
             found |= _read_yaml(name, text)

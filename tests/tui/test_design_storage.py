@@ -76,7 +76,6 @@ def test_a_preset_is_new_and_has_no_file(open_work, store):
     assert (storage.design_file, storage.saved_file, work.loaded) == (None, None, None)
     assert storage.position_key == store.folder / "dev.unsaved"
     assert not storage.is_resumed
-    assert not storage.has_changed_on_disk()
     assert (work.original.source, work.original.files) == (None, None)
     assert work.original.preview_write_back(work.design) is None
     assert not work.refresh_files()
@@ -146,18 +145,16 @@ def test_no_two_saved_designs_share_a_cluster_name(open_work, name, references, 
 def test_saving_keeps_comments_and_notices_another_writer(saved, open_work, store):
     file = saved.storage.design_file
     file.write_text("# Ask the platform team first.\n" + file.read_text())
-    assert saved.storage.has_changed_on_disk()
+    assert has_changed_on_disk(saved)
     saved.apply(MORE_PODS, "Pods")
     with pytest.raises(AdvisorError, match="changed"):
         saved.storage.save("mine")
     work = open_work("mine")
-    assert not work.storage.has_changed_on_disk()
+    assert not has_changed_on_disk(work)
     work.apply(MORE_PODS, "Pods")
     work.storage.save("mine")
     assert "# Ask the platform team first." in file.read_text()
     assert store.load("mine").design.workload.pods == 77
-    file.unlink()
-    assert not work.storage.has_changed_on_disk()
 
 
 def test_the_recovery_file_holds_only_unsaved_work(saved, store):
@@ -222,7 +219,7 @@ def test_an_export_into_the_folder_of_the_design_saves_it(open_work, store):
     file.write_bytes(b"design")
     work.storage.note_folder_export(Path("out"), b"design")
     assert work.is_saved
-    assert not work.storage.has_changed_on_disk()
+    assert not has_changed_on_disk(work)
 
 
 @pytest.mark.slow
@@ -363,3 +360,8 @@ def test_the_findings_of_a_piped_file_are_completed_as_in_check(prepare):
     checked = api.load(str(FILE), api.Context.create(at=TODAY)).evaluation
     assert work.cluster is None
     assert work.evaluation.findings.fired == checked.findings.fired
+
+
+def has_changed_on_disk(work):
+    place = work.original.build_export_request().locate_design()
+    return place.digest != compute_digest(place.file.read_bytes())

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from advisor import presets
-from advisor.actions.export.folder import preview_export_directory, write_export_directory
+from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import export
@@ -14,6 +14,7 @@ from advisor.model.derived_fields import update_origin
 from advisor.tui.screens.export_rows import iter_note_rows
 from advisor.tui.screens.export_writing import _list_cases
 from tests.support.exported_folders import answer_preset
+from tests.support.folder_previews import preview_export_directory
 from tests.tui.test_export_page import WIDE, open_export
 from tests.unit.actions.test_export_notice import APPLY, NAT, Export, ExportChanges, build_update
 

@@ -179,12 +179,12 @@ async def test_a_rejected_design_is_written_to_one_file_after_a_warning(wizard, 
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
         assert "manual step" in await user.wait_for("✖ No machine runs etcd alone")
-        await user.press("w", then="Write anyway")
         await user.press("w", then="shop-kops")
         await user.type("/no/x.yaml")
         await user.press("enter", then="Folder /no does not exist.")
         await user.type("mine.yaml")
-        await user.press("enter", then="Written")
+        await user.press("enter", then="Write anyway")
+        await user.press("w", then="Written")
         expected = export("kops", app.work.design, app.opening.catalog).text
     assert "-f shop.yaml" in expected
     assert (tmp_path / "mine.yaml").read_text() == expected.replace("-f shop.yaml", "-f mine.yaml")

@@ -13,8 +13,10 @@ from advisor.errors import (
     AdvisorError,
 )
 from advisor.model import paths
+from advisor.model.design import is_imported
 from advisor.model.gaps import Gap
 from advisor.model.parse import ParsedDocument, PathPart, SourcePosition, parse_yaml
+from advisor.plan.kubernetes_version import may_lack_addon_releases
 from advisor.rules import Finding, Severity
 
 if TYPE_CHECKING:
@@ -58,6 +60,19 @@ class CheckResult:
     def errors(self) -> tuple[Finding, ...]:
         """The findings with severity ``error``."""
         return tuple(each for each in self.findings if each.severity is Severity.ERROR)
+
+    @cached_property
+    def addon_warning(self) -> str:
+        """Names the add-ons without a release for the Kubernetes version. It fails no check."""
+        cluster, catalog = self.cluster, self.cluster.context.catalog
+        design = cluster.folder_design.current if cluster.folder_design else cluster.design
+        if is_imported(design):
+            return ""  # it runs the releases that its owner installed
+        if not may_lack_addon_releases(design, catalog, cluster.evaluation.today):
+            return ""
+        from advisor.in_cluster import exported_objects  # slow to import
+
+        return exported_objects.describe_unsupported_addons(design, catalog)
 
     def fails(self, fail_on: str | None = None) -> bool:
         """Whether a finding is at or above ``fail_on``: error, warning, advice or never.

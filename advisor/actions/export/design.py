@@ -23,6 +23,7 @@ from advisor.actions.export_history.target_design import convert_to_target
 from advisor.actions.loading.cluster import Cluster
 from advisor.actions.loading.load import switch_to_folder_design
 from advisor.actions.tool_versions import resolve_supported_release
+from advisor.addons.resolution import describe_missing_releases
 from advisor.catalog import Catalog
 from advisor.cost import Bill
 from advisor.cost.omissions import list_gaps
@@ -79,6 +80,13 @@ class ExportResult:
     def added_errors(self) -> tuple[Finding, ...]:
         """The part of ``refused`` that the imported file did not have. It stops a write-back."""
         return remove_known_errors(self.refused, self.original_errors)
+
+    @property
+    def version_warnings(self) -> tuple[str, ...]:
+        """Warnings of an expired Kubernetes version, and of add-ons without a release for it."""
+        titles = self.export.unsupported_addons if self.export.render_deployment else ()
+        addons = describe_missing_releases(titles, self.design.kubernetes.version)
+        return tuple(filter(None, (self.export.version_warning, addons)))
 
     @property
     def refusal(self) -> str:

@@ -22,7 +22,7 @@ from advisor.model.folder_design import (
 )
 from advisor.model.text import convert_to_utf8
 from advisor.store.designs import DesignStore
-from advisor.store.files import format_path
+from advisor.store.files import compute_digest, format_path
 from advisor.store.output_folder import COPIES_FOLDER, OutputFile, Replace, read_content
 from advisor.store.records import EXPORT_RECORD, read_record, write_record
 
@@ -57,7 +57,9 @@ class DesignPlace:
     """None for a preset, an import or a design that was never saved."""
     store: DesignStore | None = None
     known: Design | None = None
-    """The folder's design as it was opened, if its file has changed since."""
+    """The design as it was read from ``file``."""
+    digest: str | None = None
+    """Of ``file`` at that time, if that is known."""
 
     def is_in(self, folder: Path) -> bool:
         """Return whether it is the design of ``folder``."""
@@ -128,13 +130,14 @@ def plan_design_file(
         if not overwrite:
             raise
         return DesignFileUpdate(generated._replace(replace=Replace.WITH_COPY), ())
+    is_edited_meanwhile = place.digest not in (None, compute_digest(data))
     if current != wanted:
         text = convert_to_utf8(data).decode(errors="replace")
         data = write_keeping_comments(wanted, text).encode()
     file = generated._replace(data=data, replace=Replace.ALWAYS)
-    if place.is_in(folder):
+    if place.is_in(folder) and not is_edited_meanwhile:
         return DesignFileUpdate(file, _add_edited_fields(earlier, wanted))
-    is_edit = place.known is not None or place.is_copy_from(folder)
+    is_edit = place.is_in(folder) or place.is_copy_from(folder)
     edited = _add_edited_fields(earlier, wanted) if is_edit else ()
     edits = _list_edits_by_others(current, earlier, folder, place)
     if undone := [path for path in list_different_fields(current, wanted) if _touches(path, edits)]:
@@ -152,7 +155,7 @@ def _list_edits_by_others(
     current: Design, earlier: ExportRecord, folder: Path, place: DesignPlace
 ) -> Sequence[str]:
     """Return the fields that changed since the design met the folder, as far as that is known."""
-    if place.known is not None:
+    if place.known is not None and place.is_in(folder):
         return list_different_fields(place.known, current)
     if text := place.read_last_export(folder):
         with suppress(AdvisorError):

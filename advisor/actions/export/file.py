@@ -37,7 +37,7 @@ class OccupiedDestinationError(StorageError):
             hint="Correct the files, or choose another path. --overwrite writes a full export "
             "there, and keeps a copy of what it replaces.",
         )
-        self.reason = reason
+        self.path, self.reason = path, reason
 
 
 def plan_export_write_back(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
@@ -10,6 +11,7 @@ from advisor.formats.exporting.addon_versions import read_addon_versions
 from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.written_resources import WrittenGroup, WrittenResources, read_written_resources
 from advisor.model.design import Design
+from advisor.model.sentences import join_words
 from advisor.model.text import printable
 from advisor.versions import parse_version
 
@@ -48,6 +50,12 @@ class FileEffects(NamedTuple):
     """Whether the placeholder pods get other requests. Their numbers then compare nothing."""
     spare_vcpus: Count | None = None
     """The vCPUs that placeholder pods reserve for an AZ outage, if that is what changes."""
+    resized_groups: tuple[tuple[str, Count], ...] = ()
+    """The node groups that stay, and start with another number of nodes."""
+    kops_release: str = ""
+    """The release that the files are for, if the earlier ones were for another."""
+    unsupported_addons: tuple[str, ...] = ()
+    """The add-ons that have no release for the new Kubernetes version."""
 
     @property
     def has_effects(self) -> bool:
@@ -85,13 +93,13 @@ def find_file_effects(
         addon_releases=_join(_compare_addon_releases(old, new) for old in earlier if old != new),
         resizes_placeholders=any(each.resizes_placeholders for each in found),
         spare_vcpus=next((each.spare_vcpus for each in found if each.spare_vcpus), None),
+        resized_groups=tuple(dict.fromkeys(g for each in found for g in each.resized_groups)),
     )
 
 
 def describe_file_effects(effects: FileEffects) -> Iterator[str]:
     """Yield a clause for each effect, the most severe first."""
-    if version := effects.older_version:
-        yield f"the files go back to Kubernetes {printable(version)}, which no running cluster can"
+    yield from _describe_versions(effects)
     if nodes := effects.overridden_nodes:
         yield (
             f"your edits in the folder set {nodes.after} nodes, but any step that resizes a node "
@@ -103,12 +111,28 @@ def describe_file_effects(effects: FileEffects) -> Iterator[str]:
         yield f'the nodes of node group "{printable(name, 200)}" are replaced or removed'
     for name in effects.added_groups:
         yield f'node group "{printable(name, 200)}" is added'
-    if nodes := effects.nodes:
-        yield f"the node groups go from {nodes.before} to {nodes.after} nodes"
+    yield from _describe_node_counts(effects)
     yield from _describe_spare_capacity(effects)
     if effects.unread_files:
         names = printable(", ".join(effects.unread_files), 400)
         yield f"the effect on nodes and data is unknown, because of errors in {names}"
+
+
+def _describe_versions(effects: FileEffects) -> Iterator[str]:
+    if version := effects.older_version:
+        yield f"the files go back to Kubernetes {printable(version)}, which no running cluster can"
+    if release := effects.kops_release:
+        yield f"kops {release} replaces every node"
+    if addons := effects.unsupported_addons:
+        yield f"the export neither installs nor upgrades {join_words(addons)} (no known release)"
+
+
+def _describe_node_counts(effects: FileEffects) -> Iterator[str]:
+    """Beside the changed count of one group, the total of all groups would look wrong."""
+    for name, (before, after) in effects.resized_groups:
+        yield f'node group "{printable(name, 200)}" goes from {before} to {after} nodes'
+    if (nodes := effects.nodes) and (effects.added_groups or not effects.resized_groups):
+        yield f"the node groups go from {nodes.before} to {nodes.after} nodes in total"
 
 
 def _compare_addon_releases(old: Mapping[str, str], new: Mapping[str, str]) -> Iterator[str]:
@@ -214,7 +238,27 @@ def _compare(
         older_version=new.version if _is_older(new.version, old.version) else "",
         resizes_placeholders=has_other_pods and is_resized,
         spare_vcpus=vcpus,
+        resized_groups=tuple(
+            (name + place, count) for name, count in _compare_sizes(old, new, names)
+        ),
     )
+
+
+def _compare_sizes(
+    old: WrittenResources, new: WrittenResources, names: _GroupNames
+) -> Iterator[tuple[str, Count]]:
+    before, after = _count_nodes(old, names), _count_nodes(new, names)
+    for name, nodes in before.items():
+        if after.get(name, nodes) != nodes:
+            yield name, Count(nodes, after[name])
+
+
+def _count_nodes(resources: WrittenResources, names: _GroupNames) -> Counter[str]:
+    nodes = Counter[str]()
+    for group in resources.groups.values():
+        if not group.requirements:
+            nodes[names.find(group.name)] += group.nodes
+    return nodes
 
 
 def _compare_spare_vcpus(old: WrittenResources, new: WrittenResources) -> Count | None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path, PurePosixPath
 from typing import Final, NamedTuple
@@ -22,19 +22,28 @@ from advisor.actions.export_history.changes import (
     ExportChanges,
     restrict_to_new_cluster,
 )
-from advisor.actions.export_history.earlier_export import EarlierExport, read_earlier_state
+from advisor.actions.export_history.earlier_export import (
+    EarlierExport,
+    read_earlier_state,
+    read_folder_files,
+)
 from advisor.actions.export_history.kept_ingress import keep_ingress_settings
 from advisor.actions.export_history.placeholders import was_never_created
 from advisor.actions.export_history.record import ExportRecord, serialize_record
 from advisor.catalog import Catalog
 from advisor.catalog.snapshot import bundled
-from advisor.formats.exporting.folder import OVERRIDES_FOLDER, README
+from advisor.errors import StorageError
+from advisor.formats.exporting.folder import (
+    GIT_ATTRIBUTES,
+    OVERRIDES_FOLDER,
+    README,
+)
 from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.design import Design
 from advisor.model.text import printable
-from advisor.store.files import read_destination, read_file
+from advisor.store.files import format_path, read_destination, read_file
 from advisor.store.folder_transaction import check_write_is_finished
 from advisor.store.output_folder import (
     FolderWrite,
@@ -89,6 +98,21 @@ class FolderUpdate(NamedTuple):
         return bool(self.changes.fields or self.effects.has_effects or self.effects.addon_releases)
 
 
+class PlannedFolder(NamedTuple):
+    """An export to a folder that is not written yet.
+
+    Describe ``update`` first. Otherwise a failure could hide a change that was written, because the
+    next export finds the folder up to date.
+    """
+
+    path: Path
+    update: FolderUpdate
+    write: FolderWrite
+    place: DesignPlace
+    found: Mapping[str, bytes | None]
+    """The files that the plan rests on. None stands for one that does not exist."""
+
+
 def write_export_directory(export: Export, path: Path, *, overwrite: bool = False) -> WrittenFolder:
     """Like ``update_export_directory``, for callers that do not report the changes."""
     return update_export_directory(export, path, bundled(), overwrite=overwrite).written
@@ -111,45 +135,57 @@ def update_export_directory(
         EditedFilesError: The user wrote or edited one of the files, and ``overwrite`` is not set.
         StorageError: A file or the directory cannot be written.
     """
-    with updating_export_directory(
-        export, path, catalog, overwrite=overwrite, place=place
-    ) as update:
-        return update
+    planned = plan_export_directory(export, path, catalog, overwrite=overwrite, place=place)
+    write_planned_folder(planned)
+    return planned.update
 
 
-@contextmanager
-def updating_export_directory(
+def plan_export_directory(
     export: Export,
     path: Path,
     catalog: Catalog,
     *,
     overwrite: bool = False,
     place: DesignPlace = _NOWHERE,
-) -> Iterator[FolderUpdate]:
-    """Like ``update_export_directory``, but write only after the block has ended without an error.
+    is_preview: bool = False,
+) -> PlannedFolder:
+    """Plan ``update_export_directory``, or raise as it would.
 
-    A caller describes the update in the block. Otherwise a failure could hide a change that was
-    written, because the next export finds the folder up to date.
+    Unless it ``is_preview``, an interrupted write is undone first.
     """
-    with open_output_folder(path):
+    with nullcontext() if is_preview else open_output_folder(path):
+        check_write_is_finished(path)
+        record = read_record(path, overwrite=True)
+        recorded = record.digests.get(EXPORT.name, {}) if record else {}
+        found = _read_files(path, [DESIGN_FILE, *recorded])
         update, write = _plan_update(export, path, catalog, place, overwrite)
-        yield update
-        apply_folder_write(path, write)
-    if update.design_data is not None:
-        place.remember(path, update.design_data)
+        found |= _read_files(path, [f.name for f in write.replacements if f.name not in found])
+    return PlannedFolder(path, update, write, place, found)
 
 
-def preview_export_directory(
-    export: Export,
-    path: Path,
-    catalog: Catalog,
-    *,
-    overwrite: bool = False,
-    place: DesignPlace = _NOWHERE,
-) -> FolderUpdate:
-    """Return what ``update_export_directory`` would, or raise as it would. Nothing is written."""
-    check_write_is_finished(path)
-    return _plan_update(export, path, catalog, place, overwrite)[0]
+def write_planned_folder(planned: PlannedFolder) -> None:
+    """Write all files or none.
+
+    Raises:
+        StorageError: A file has changed since the plan was made, or cannot be written.
+    """
+    path = planned.path
+    with open_output_folder(path):
+        for name, data in _read_files(path, list(planned.found)).items():
+            if data != planned.found[name]:
+                raise StorageError(
+                    f"Nothing was written, because {format_path(path / name)} was changed during "
+                    "the export.",
+                    hint="Export again.",
+                )
+        apply_folder_write(path, planned.write)
+    if planned.update.design_data is not None:
+        planned.place.remember(path, planned.update.design_data)
+
+
+def _read_files(folder: Path, names: Sequence[str]) -> dict[str, bytes | None]:
+    contents = read_folder_files(folder, names)
+    return {name: contents.get(name) for name in names}
 
 
 def holds_export(folder: Path) -> bool:
@@ -259,6 +295,7 @@ def _note_other_files(
     unused = present.difference(written.files).union(written.leftovers)
     return replace(
         written,
+        kept=tuple(name for name in written.kept if not name.endswith(GIT_ATTRIBUTES)),
         leftovers=tuple(sorted(name for name in unused if OVERRIDES_FOLDER not in name)),
         backends=tuple(file.name for file in backends),
     )

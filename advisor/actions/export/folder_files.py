@@ -20,7 +20,6 @@ from advisor.actions.export_history.changes import (
     restrict_to_new_cluster,
 )
 from advisor.actions.export_history.earlier_export import (
-    KIND,
     EarlierExport,
     read_folder_files,
     repeat_export,
@@ -30,13 +29,18 @@ from advisor.actions.export_history.record import ExportRecord
 from advisor.catalog import Catalog
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.exporting.result import Export
+from advisor.formats.exporting.versions import choose_tool_release
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.inputs.exported_folder import KIND
 from advisor.model.folder_design import list_different_fields
+from advisor.model.vocabulary import Tool
 from advisor.store.output_folder import OutputFile, OutputKind, hash_content, is_kept
 
 EXPORT: Final = OutputKind(
     KIND, re.compile(r"# .*, (generated|written) by k8s-advisor \S+"), keeps_edits=True
 )
+_UNRECORDED_KOPS_RELEASES: Final = ("1.36", "1.37")
+"""What k8s-advisor exported for before it recorded the release, the default first."""
 
 
 def adapt_export(
@@ -57,6 +61,10 @@ def adapt_export(
     export_now, record, changes = plan_export_update(
         export, last, catalog, is_first=is_first, earlier_files=names
     )
+    if record is not None and record.target == Tool.KOPS:
+        from advisor.formats.kops.releases import select_export_release  # only kops needs it
+
+        record = replace(record, kops_release=select_export_release(record.design))
     if record is None or is_first:
         return ExportUpdate(export_now, record, changes), FileEffects()
     if last and not (changes.fields or changes.fixed_fields or earlier.merged_sides):
@@ -78,6 +86,8 @@ def adapt_export(
     # A field can need new nodes although no file says so, as another CNI does.
     groups = tuple(dict.fromkeys((*changes.replaced_groups, *effects.replaced_groups)))
     effects = effects._replace(replaced_groups=groups)
+    if last and not changes.fixed_fields:
+        effects = _add_version_effects(effects, export_now, last, record)
     warnings = tuple(describe_file_effects(effects))
     export_now = replace(export_now, change_warnings=warnings)
     record = replace(record, before=last, warnings=warnings)
@@ -92,6 +102,18 @@ def _keep_estimate(export: Export, last: ExportRecord | None) -> Export:
     if list_different_fields(last.restore_design(design), design):
         return export
     return replace(export, estimate=last.estimate)
+
+
+def _add_version_effects(
+    effects: FileEffects, export: Export, last: ExportRecord, record: ExportRecord
+) -> FileEffects:
+    """No resource in the files shows these."""
+    if last.design.kubernetes.version != record.design.kubernetes.version:
+        effects = effects._replace(unsupported_addons=export.unsupported_addons)
+    unrecorded = choose_tool_release(last.design, Tool.KOPS, _UNRECORDED_KOPS_RELEASES)
+    if record.kops_release != (last.kops_release or unrecorded):
+        effects = effects._replace(kops_release=record.kops_release)
+    return effects
 
 
 def list_regenerated_files(files: Iterable[OutputFile], earlier: EarlierExport) -> tuple[str, ...]:

@@ -13,6 +13,7 @@ from advisor.model.design import Design, is_imported
 if TYPE_CHECKING:
     from advisor.actions.editing.cluster_files import ClusterFiles
     from advisor.actions.editing.design_source import DesignSource
+    from advisor.actions.export.design_file import DesignPlace
     from advisor.actions.loading.cluster import Cluster
     from advisor.catalog import Catalog
     from advisor.session import DesignEvaluator
@@ -32,6 +33,10 @@ class ExportRequest:
     store: DesignStore
     loaded: ClusterFiles | None = None
     """The other tool's files, if the design was only just read from them."""
+    opened: Design | None = None
+    """The design as it was read from ``design_file``, if it was changed since."""
+    digest: str | None = None
+    """Of ``design_file`` at that time. It shows whether someone edits the file meanwhile."""
 
     @classmethod
     def from_cluster(cls, cluster: Cluster, store: DesignStore) -> ExportRequest:
@@ -42,16 +47,17 @@ class ExportRequest:
             cluster.input.saved,
         )
         design_file = saved.path if saved and cluster.imported is None else None
+        digest = saved.digest if saved else None
         services = context.catalog, context.evaluate, cluster.options.environment, store
         if not (cluster.imported or design.origin.location or is_imported(design)):
-            return cls(design, None, design_file, *services)
+            return cls(design, None, design_file, *services, digest=digest)
         from advisor.actions.editing.cluster_files import ClusterFiles  # slow to import
         from advisor.actions.editing.design_source import DesignSource, find_design_source
 
         text = cluster.original_text().text
         if cluster.imported is None:
             found = find_design_source(design, text, design_file, store)
-            return cls(design, found, design_file, *services)
+            return cls(design, found, design_file, *services, digest=digest)
         text = text if cluster.keeps_source else None
         source = DesignSource(cluster.imported.source, text, cluster.locate_source())
         files = ClusterFiles.from_cluster(cluster)
@@ -61,6 +67,12 @@ class ExportRequest:
     def is_import(self) -> bool:
         """Whether the design describes an existing cluster."""
         return self.source is not None or is_imported(self.design)
+
+    def locate_design(self) -> DesignPlace:
+        """Return where the design is kept, for an export to a folder."""
+        from advisor.actions.export.design_file import DesignPlace  # slow to import
+
+        return DesignPlace(self.design_file, self.store, self.opened or self.design, self.digest)
 
     def read_files(self, source: DesignSource) -> ClusterFiles:
         """Read the design's cluster at the location of ``source``. Raises ``AdvisorError``."""

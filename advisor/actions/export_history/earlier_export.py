@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Final
 
 from advisor.actions.export_history.changes import ExportUpdate, plan_export_update
 from advisor.actions.export_history.merged_folder import join_export_records, join_folder_records
@@ -17,7 +16,9 @@ from advisor.formats import writing
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.standbys import REGIONS_FOLDER
+from advisor.inputs.exported_folder import KIND
 from advisor.model.design import Design
+from advisor.store.content_digests import FORMATTED_SUFFIXES, compute_content_digest
 from advisor.store.folder_transaction import is_inside_folder
 from advisor.store.output_folder import (
     MAX_RECORD_BYTES,
@@ -28,8 +29,6 @@ from advisor.store.output_folder import (
     read_content,
     read_record,
 )
-
-KIND: Final = "export"
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,11 +76,46 @@ def read_earlier_state(
             return _join_sides(folder, sides, design, catalog)
         files = read_record(folder)
         record = parse_record(files.export, folder) if files and files.export else None
+        if files and record and design and KIND not in files.contents:
+            found = read_folder_files(folder, list(files.digests.get(KIND, {})))
+            files = recover_content_digests(files, found, record, design, catalog)
         return EarlierExport(folder, files, record)
     except DamagedRecordError:
         if not overwrite:
             raise
     return EarlierExport(folder, read_record(folder, overwrite=True), None)
+
+
+def recover_content_digests(
+    files: FolderRecord,
+    found: Mapping[str, bytes],
+    record: ExportRecord,
+    design: Design,
+    catalog: Catalog,
+) -> FolderRecord:
+    """Return the record of an earlier release, completed for the changed files among ``found``.
+
+    Its design is exported again. A file that this release writes otherwise still counts as edited.
+    """
+    changed = [
+        name
+        for name, data in found.items()
+        if name.endswith(FORMATTED_SUFFIXES) and not files.has_bytes(KIND, name, data)
+    ]
+    if not changed or KIND in files.contents:
+        return files
+    contents = {}
+    # The export before the last one had most of the files that are left over.
+    for export in filter(None, (record.before, record)):
+        with suppress(AdvisorError):
+            texts = generate_again(export, design, catalog, list(files.digests[KIND]))
+            for name in texts.keys() & changed:
+                data = texts[name].encode()
+                digest = compute_content_digest(name, data)
+                is_same = export is record and digest == compute_content_digest(name, found[name])
+                if digest and (is_same or files.has_bytes(KIND, name, data)):
+                    contents[name] = digest
+    return files._replace(contents={**files.contents, KIND: contents})
 
 
 def read_earlier_export(folder: Path) -> ExportRecord | None:

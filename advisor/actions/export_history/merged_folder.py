@@ -6,6 +6,7 @@ generated again, in order to tell their lines from those that someone wrote.
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -17,11 +18,14 @@ from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT
 from advisor.formats.exporting.history import HistoryEntry
 from advisor.model.design import Design
 from advisor.model.design_merge import merge_designs
+from advisor.store.content_digests import FORMATTED_SUFFIXES, has_same_content
 from advisor.store.merge_conflicts import split_conflict_sides
-from advisor.store.output_folder import FolderRecord, OutputFile, Replace, hash_content
+from advisor.store.output_folder import FolderRecord, OutputFile, Replace
 
 _NO_DIGEST: Final = "merged"
 """Equals the digest of no settings, so that the resource counts as changed."""
+_WORD: Final = re.compile(r"[^\W_]+")
+_PADDING: Final = re.compile(r"""[ \t"']""")
 
 
 def join_export_records(ours: ExportRecord, theirs: ExportRecord, merged: Design) -> ExportRecord:
@@ -65,10 +69,20 @@ def join_folder_records(
 ) -> FolderRecord:
     """Return the digests of both sides. If they differ, the one that the file has counts."""
     ours, theirs = records
-    digests = {**theirs.digests.get(kind, {}), **ours.digests.get(kind, {})}
-    found = {name: hash_content(content) for name, content in contents.items()}
-    digests |= found.items() & theirs.digests.get(kind, {}).items()
-    return FolderRecord({**theirs.digests, **ours.digests, kind: digests})
+    sides = {name: side for side in (theirs, ours) for name in side.digests.get(kind, {})}
+    sides |= {
+        name: theirs for name, data in contents.items() if theirs.has_content(kind, name, data)
+    }
+    digests = {name: side.digests[kind][name] for name, side in sides.items()}
+    known = {
+        name: digest
+        for name, side in sides.items()
+        if (digest := side.get_content_digest(kind, name))
+    }
+    return FolderRecord(
+        {**theirs.digests, **ours.digests, kind: digests},
+        contents={**theirs.contents, **ours.contents, kind: known},
+    )
 
 
 def choose_replacement(file: OutputFile, found: bytes, sides: Sequence[str]) -> Replace:
@@ -78,7 +92,8 @@ def choose_replacement(file: OutputFile, found: bytes, sides: Sequence[str]) -> 
         sides: The file as each side generated it; empty for a side without it.
     """
     text = found.decode(errors="replace")
-    versions = [_count_lines(side) for side in (*sides, file.data.decode(errors="replace"))]
+    texts = (*sides, file.data.decode(errors="replace"))
+    versions = [_count_lines(side) for side in texts]
     conflict = split_conflict_sides(text)
     if PurePosixPath(file.name).name == CHANGE_SCRIPT:
         # Both sides can add the same line of a numbered step, in different places.
@@ -87,9 +102,29 @@ def choose_replacement(file: OutputFile, found: bytes, sides: Sequence[str]) -> 
         generated = versions
     if all(_is_generated(_count_lines(side), generated) for side in conflict or (text,)):
         return Replace.ALWAYS
-    if not conflict and _has_all_changes(_count_lines(text), versions):
+    if any(has_same_content(file.name, found, each.encode()) for each in texts if each):
+        return Replace.ALWAYS
+    is_formatted = file.name.endswith(FORMATTED_SUFFIXES)
+    count = _count_unpadded_lines if is_formatted else _count_lines
+    if not conflict and _has_all_changes(count(text), list(map(count, texts))):
         return Replace.NEVER
+    # A formatter also moves line breaks. Words alone can hide an edit, so the file is copied.
+    words = list(map(_count_words, texts))
+    if is_formatted and all(_has_generated_words(each, words) for each in conflict or (text,)):
+        return Replace.WITH_COPY
     return Replace.IF_UNEDITED
+
+
+def _has_generated_words(text: str, versions: Sequence[Counter[str]]) -> bool:
+    return _is_generated(_count_words(text), versions)
+
+
+def _count_words(text: str) -> Counter[str]:
+    return Counter(_WORD.findall(text))
+
+
+def _count_unpadded_lines(text: str) -> Counter[str]:
+    return _count_lines(_PADDING.sub("", text))
 
 
 def _count_lines(text: str) -> Counter[str]:

@@ -40,6 +40,8 @@ class ExportRecord:
     version_warning: str = ""
     """Like ``estimate``, it depends on the day of the export, and so cannot be generated again."""
     estimate: str = ""
+    kops_release: str = ""
+    """What a kops export was written for. The design may leave that to the default of the day."""
 
     def restore_design(self, present: Design) -> Design:
         """Return the exported design. Shapes that were not recorded are those of ``present``."""
@@ -71,6 +73,8 @@ def serialize_record(record: ExportRecord) -> dict[str, Any]:
         data["version_warning"] = record.version_warning
     if record.estimate:
         data["estimate"] = record.estimate
+    if record.kops_release:
+        data["kops_release"] = record.kops_release
     if record.before:
         data["before"] = serialize_record(replace(record.before, before=None))
     return data
@@ -112,6 +116,7 @@ def parse_record(data: Any, folder: Path) -> ExportRecord:
             bool(data.get("has_shapes")),
             str(data.get("version_warning", "")),
             str(data.get("estimate", "")),
+            str(data.get("kops_release", "")),
         )
     except (AdvisorError, AttributeError, KeyError, RecursionError, TypeError, ValueError):
         problem = "its design is damaged, or was written by a newer release"

@@ -25,6 +25,7 @@ def find_unwritten_fields(transition: Transition, export: Export) -> tuple[str, 
     doubtful = {field.path for field in export.coverage if field.state is not State.EXPRESSED}
     # The earlier kind may be that of another tool, which the export has replaced by the new one.
     doubtful.update(f"nodes.pools[{pool.name}].kind" for pool in design.nodes.pools)
+    doubtful.discard("provisioner.version")  # another release makes other nodes of the same files
     for update in transition.updates:
         if update.path not in doubtful or not _needs_changed_file(update, export.target):
             continue

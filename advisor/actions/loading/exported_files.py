@@ -20,6 +20,7 @@ from advisor.formats.import_result import ImportResult
 from advisor.formats.input_files import InputFile, Role
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.inputs import ResolvedInput
+from advisor.inputs.exported_folder import KIND
 from advisor.model.declarations import Declarations, DeclaredAccessEntry
 from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design
@@ -28,7 +29,6 @@ from advisor.model.design_merge import merge_designs
 from advisor.model.folder_design import list_different_fields
 from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import EksAuthMode
-from advisor.store.output_folder import hash_content
 
 _generated_readings: dict[tuple[str, str], Design] = {}
 """The latest one, because a fix reads the files again after each edit that it tries."""
@@ -76,6 +76,23 @@ def complete_from_design(
     mixed = [path for path in origin.nonuniform if path not in generated.origin.nonuniform]
     edited = update_origin(edited, nonuniform=tuple(mixed))
     return CompletedDesign(add_gaps(edited, origin.gaps), list_different_fields(design, edited))
+
+
+def omit_reformatted_files(folder: FolderDesign, catalog: Catalog) -> FolderDesign:
+    """Return the folder of an earlier release without the edits that are only formatting."""
+    exported, found = folder.folder, folder.folder.edited_data
+    if not found:
+        return folder
+    from advisor.actions.export_history import earlier_export  # slow to import
+
+    record = earlier_export.recover_content_digests(
+        exported.record, found, folder.record, folder.current, catalog
+    )
+    edited = {
+        name: data for name, data in found.items() if not record.has_content(KIND, name, data)
+    }
+    exported = replace(exported, record=record, edited_files=tuple(edited), edited_data=edited)
+    return replace(folder, folder=exported)
 
 
 def omit_handled_findings(imported: ImportResult, folder: FolderDesign) -> ImportResult:
@@ -132,12 +149,12 @@ def _omit_groups(design: Design, names: Collection[str]) -> Design:
 
 
 def _has_only_generated_files(read: FilesReading, folder: FolderDesign) -> bool:
-    digests = {
-        str(folder.folder.path / name): digest for name, digest in folder.folder.digests.items()
-    }
-    edited = {str(folder.folder.path / name) for name in folder.folder.edited_files}
-    return all(str(Path(name)) in digests.keys() - edited for name in read.object_files) and all(
-        digests.get(str(Path(file.name))) == hash_content(file.data) or _is_blank(file)
+    exported = folder.folder
+    names = {exported.path / name: name for name in exported.digests}
+    unedited = {path for path, name in names.items() if name not in exported.edited_files}
+    return unedited.issuperset(map(Path, read.object_files)) and all(
+        exported.record.has_content(KIND, names.get(Path(file.name), ""), file.data)
+        or _is_blank(file)
         for file in read.input.files
     )
 

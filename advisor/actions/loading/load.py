@@ -323,12 +323,14 @@ def _complete_exported_cluster(
         complete_from_design,
         join_with_design,
         omit_handled_findings,
+        omit_reformatted_files,
     )
 
     def read_generated(path: Path) -> Design:
         return load_reference(str(path), own.context, InputOptions()).design
 
     cluster = _add_region_and_objects(own, manifests, for_sizing=for_sizing)
+    folder = omit_reformatted_files(folder, own.context.catalog)
     edits = list(folder.describe_hand_edits())
     if own.imported is not None:
         try:

@@ -125,6 +125,7 @@ def complete_export(
         plan_change=plan_change,
         dns_steps=tuple(list_step_lines(Step("", dns_change))),
         render_deployment=render,
+        unsupported_addons=deployment.installation.unsupported_titles,
     )
     if not deployment.has_apply_script:
         return completed

@@ -11,6 +11,7 @@ from advisor.addons.resolution import get_resource_placeholder, get_role_placeho
 from advisor.addons.target import Credentials
 from advisor.formats.bundle import addon_files, addon_stack, protection_commands
 from advisor.formats.bundle.account import list_completion_commands
+from advisor.formats.bundle.inventory import list_inventory
 from advisor.formats.bundle.protection_commands import NONE_DROPPED, DroppedProtections
 from advisor.formats.bundle.protection_stacks import list_protection_lookups
 from advisor.formats.bundle.script import (
@@ -110,6 +111,9 @@ def _list_steps(
         removal = list(_list_removal_commands(deployment, retired, dropped))
         title = "Add-ons that the design no longer has" if retired else "List of the add-ons"
         yield "retired", title, removal
+    elif retired:
+        removal = list(_list_postponed_removal_commands(deployment, retired))
+        yield "retired", "Add-ons that the design no longer has", removal
     yield "namespaces", "Namespaces of the applications", list(_list_namespace_commands(deployment))
     if deployment.access_objects:
         yield ACCESS_STEP, "RBAC permissions of the users", list(_list_access_commands(deployment))
@@ -159,7 +163,7 @@ def _list_access_commands(deployment: Deployment) -> Iterator[str | Call]:
 def _list_removal_commands(
     deployment: Deployment, retired: Collection[str], dropped: DroppedProtections
 ) -> Iterator[str | Call]:
-    yield "find_retired"
+    yield call_program("find_retired", *list_inventory(deployment))
     if not retired:
         yield from ("warn_of_retired", "save_inventory")
         return
@@ -178,6 +182,16 @@ def _list_removal_commands(
     if lifts_protection:
         yield "unprotect_retired"
     yield "remove_retired"
+
+
+def _list_postponed_removal_commands(
+    deployment: Deployment, retired: Collection[str]
+) -> Iterator[str | Call]:
+    """The add-on without a release may be the successor of a retired one. Access cannot wait."""
+    if ACCESS_STEP in retired:
+        yield call_program("find_retired", *list_inventory(deployment))
+        yield "remove_retired_access"
+    yield call_program("warn", "No add-on is removed while another has no known release.")
 
 
 def _removes_retired_addons(deployment: Deployment) -> bool:

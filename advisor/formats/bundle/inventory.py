@@ -27,17 +27,23 @@ data:
 
 def render_inventory(deployment: Deployment) -> str:
     """Render the ConfigMap, last step first: a controller must outlast its load balancers."""
-    return _CONFIG_MAP + "".join(f"    {line}\n" for line in reversed(_list_lines(deployment)))
+    return _CONFIG_MAP + "".join(f"    {line}\n" for line in reversed(list_inventory(deployment)))
 
 
 def track_inventory(deployment: Deployment, history: History) -> frozenset[str]:
     """Record the inventory, and return the add-ons with an item that only earlier exports had."""
-    for line in _list_lines(deployment):
+    for line in list_inventory(deployment):
         history.track(_ITEM, line)
+    # An add-on without a release has no items, but the design still has it.
+    unsupported = {addon.name for addon in deployment.addons if addon.unsupported}
+    for entry in history.list_latest(_ITEM):
+        if entry.name.partition(" ")[0] in unsupported:
+            history.track(_ITEM, entry.name)
     return frozenset(line.partition(" ")[0] for line in history.list_retired(_ITEM))
 
 
-def _list_lines(deployment: Deployment) -> list[str]:
+def list_inventory(deployment: Deployment) -> list[str]:
+    """Return a line for each item, in the order of installation."""
     access = deployment.access_objects
     return [
         *(" ".join((ACCESS_STEP, *_locate(each, "default"))) for each in access),

@@ -25,6 +25,7 @@ from advisor.plan.address_table import NUMBER_COLUMNS, RANGE_HEADINGS, SUBNET_HE
 
 README: Final = "README.md"
 COVERAGE: Final = "COVERAGE.md"
+GIT_ATTRIBUTES: Final = ".gitattributes"
 INSTALL: Final = "addons/install.sh"
 VALUES_FOLDER: Final = "addons/values/"
 OVERRIDES_FOLDER: Final = "addons/overrides/"
@@ -82,7 +83,15 @@ def list_files_with_readme(export: Export) -> tuple[ExportFile, ...]:
         *render_folder_scripts(export),
         ExportFile(COVERAGE, _render_coverage(export), "How each design field was exported"),
     )
+    files = (*files, *_list_git_attributes(files))
     return (*files, ExportFile(README, _render_readme(export, files), "Deployment instructions"))
+
+
+def _list_git_attributes(files: Sequence[ExportFile]) -> Iterator[ExportFile]:
+    if any(file.name.endswith(".sh") for file in files):
+        text = "# Bash cannot run or source a file with Windows line endings.\n*.sh text eol=lf\n"
+        about = "Keeps Git from converting the line endings of the scripts"
+        yield ExportFile(GIT_ATTRIBUTES, text, about, is_user_owned=True)
 
 
 def _list_design_file(export: Export) -> Iterator[ExportFile]:

@@ -96,6 +96,8 @@ class Export:
         default=None, compare=False, repr=False
     )
     """Returns the lines that create the cluster, if ``header`` leaves that to ``apply.sh``."""
+    unsupported_addons: tuple[str, ...] = field(default=(), compare=False)
+    """The titles of the add-ons that have no known release for the Kubernetes version."""
 
     @property
     def deployment_files(self) -> tuple[ExportFile, ...]:

@@ -105,10 +105,10 @@ def _preview_edits(work: OpenDesign, ready: ExportResult | None) -> ExportPrevie
 def _collect_notes(
     ready: ExportResult | None, effects: Sequence[str], unwritten: Sequence[str] = ()
 ) -> dict[str, Sequence[str]]:
-    notes = {
+    notes: dict[str, Sequence[str]] = {
         "Effects on the running cluster": effects,
         "Changes that the files cannot hold": unwritten,
-        "Kubernetes version": [ready.export.version_warning] if ready else [],
+        "Kubernetes version": ready.version_warnings if ready else [],
         "About your file": [ready.warning] if ready else [],
         "Imported by an earlier release": [describe_outdated_values(ready.outdated)]
         if ready

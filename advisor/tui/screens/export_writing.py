@@ -11,15 +11,21 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple
 from advisor.actions.export.design import (
     ExportResult,
     build_zip_archive,
-    is_directory_output,
     rename_main_file_in_commands,
 )
+from advisor.actions.export.design_file import FolderEditsError
 from advisor.actions.export.file import (
     OccupiedDestinationError,
-    check_destination,
-    plan_export_write_back,
-    reject_outdated_names,
     write_export_file,
+)
+from advisor.actions.export.plan import (
+    ExportPlan,
+    FileExport,
+    FolderExport,
+    Override,
+    RejectedExport,
+    WriteBackExport,
+    plan_export,
 )
 from advisor.actions.export.tool_choice import describe_target
 from advisor.actions.export_history.placeholders import had_placeholders
@@ -39,6 +45,7 @@ from advisor.report.changes.node_pool_counts import name_exported_setting
 from advisor.report.export import describe_existing_files
 from advisor.report.layout.text import format_count
 from advisor.store.files import format_path
+from advisor.store.output_folder import EditedFilesError
 from advisor.store.user_files import describe_copy, reject_input, replace_file
 from advisor.tui.background import run_in_thread
 from advisor.tui.screens.dialogs import (
@@ -50,7 +57,7 @@ from advisor.tui.screens.dialogs import (
     show_error_dialog,
 )
 from advisor.tui.screens.files import send_to_browser
-from advisor.tui.screens.folder_writing import write_folder
+from advisor.tui.screens.folder_writing import accepts_replacing_edits, write_folder
 
 if TYPE_CHECKING:
     from textual.app import App
@@ -93,10 +100,10 @@ async def write_export(
     cluster gets no commands, because they would create it.
     """
     export, name = ready.export, work.design.name
-    if not await accepts_errors(app, ready):
-        return None
     suggested, ending = f"{name}-{export.target}", Path(export.file).suffix or ".yaml"
     if app.is_web:
+        if not await _plan_with_consent(app, work.original.build_export_request(), ready, None):
+            return None
         name, data = f"{suggested}.zip", build_zip_archive(export)
         if export.is_single_file:
             name = f"{suggested}{ending}"
@@ -114,35 +121,35 @@ async def write_export(
     )
     if path is None:
         return None
-    return await write_export_to(app, export, path, work, is_deployed=source is not None)
+    return await write_export_to(app, ready, path, work, is_deployed=source is not None)
 
 
 async def write_export_to(
-    app: App[Any], export: Export, path: Path, work: OpenDesign, *, is_deployed: bool
+    app: App[Any], ready: ExportResult, path: Path, work: OpenDesign, *, is_deployed: bool
 ) -> WriteOutcome | None:
     """Write the export to a file or a folder. Return None if nothing was written."""
-    folder, request = is_directory_output(str(path)), work.original.build_export_request()
+    export, request = ready.export, work.original.build_export_request()
     notes: list[str] = []
     update: FolderUpdate | None = None
     try:
-        if write_back := plan_export_write_back(request, export.target, path):
-            if write_back.source.is_copy:
-                reject_outdated_names(request, export, path)
-            return await _edit_same_cluster(app, work, write_back, request.store)
-        if not await _accepts_destination(app, request, export, path, is_folder=folder):
-            return None
-        if folder:
-            if (update := await write_folder(app, export, path, work)) is None:
+        match await _plan_with_consent(app, request, ready, path):
+            case WriteBackExport(write_back=write_back):
+                return await _edit_same_cluster(app, work, write_back, request.store)
+            case FolderExport(folder=planned):
+                update, export = planned.update, planned.update.export
+                notes += describe_changed_files(update)
+                notes += describe_changes(update, partial(name_exported_setting, export.design))
+                notes += describe_existing_files(path, update.written)
+                if not await write_folder(app, planned, work):
+                    return None
+            case FileExport():
+                notes += write_export_file(request, export, path)
+            case _:
                 return None
-            export = update.export
-            notes += describe_changed_files(update)
-            notes += describe_changes(update, partial(name_exported_setting, export.design))
-            notes += describe_existing_files(path, update.written)
-        else:
-            notes += write_export_file(request, export, path)
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot write the export", problem)
         return None
+    folder = update is not None
     commands = () if is_deployed else _list_next_commands(export, path, folder=folder)
     cases = _list_cases(update, path, commands, work.design, request.catalog) if update else ()
     if cases:
@@ -203,17 +210,38 @@ async def _edit_same_cluster(
     return WriteOutcome(f"✓ Written: {names}", tuple(notes), steps)
 
 
-async def _accepts_destination(
-    app: App[Any], request: ExportRequest, export: Export, path: Path, *, is_folder: bool
-) -> bool:
-    try:
-        check_destination(request, export, path, is_folder=is_folder)
-    except OccupiedDestinationError as conflict:
-        text = f"{conflict.reason}\n\nA copy is kept of each file that is replaced."
-        answers = (CANCEL, DialogChoice("replace", "r", "Replace"))
-        question = Ask(f"Write a full export to {format_path(path)}?", text, answers)
-        return await app.push_screen_wait(question) == "replace"
-    return await _accepts_existing_file(app, path)
+async def _plan_with_consent(
+    app: App[Any], request: ExportRequest, ready: ExportResult, path: Path | None
+) -> ExportPlan | None:
+    """Plan the export, and ask about each obstacle. Return None if the user cancels."""
+    overrides, output, is_accepted = Override.NOTHING, str(path) if path else None, True
+    while is_accepted:
+        try:
+            plan = plan_export(
+                request, ready.export.target, output, lambda: ready, overrides=overrides
+            )
+        except OccupiedDestinationError as conflict:
+            is_accepted = await _accepts_other_cluster(app, conflict)
+            overrides |= Override.OTHER_CLUSTER
+        except (FolderEditsError, EditedFilesError) as conflict:
+            assert path is not None, "only a folder has edits"
+            is_accepted = await accepts_replacing_edits(app, conflict, path)
+            overrides |= Override.FOLDER_EDITS
+        else:
+            if isinstance(plan, FileExport) and Override.OTHER_CLUSTER not in overrides:
+                return plan if await _accepts_existing_file(app, plan.path) else None
+            if not isinstance(plan, RejectedExport):
+                return plan
+            is_accepted = await _accepts_errors(app, plan.result)
+            overrides |= Override.ERRORS
+    return None
+
+
+async def _accepts_other_cluster(app: App[Any], conflict: OccupiedDestinationError) -> bool:
+    text = f"{conflict.reason}\n\nA copy is kept of each file that is replaced."
+    answers = (CANCEL, DialogChoice("replace", "r", "Replace"))
+    question = Ask(f"Write a full export to {format_path(conflict.path)}?", text, answers)
+    return await app.push_screen_wait(question) == "replace"
 
 
 async def _accepts_existing_file(app: App[Any], path: Path) -> bool:
@@ -304,10 +332,9 @@ async def _prompt_for_output_path(
     return None if answer is None else Path(answer).expanduser()
 
 
-async def accepts_errors(app: App[Any], ready: ExportResult) -> bool:
-    """Ask before a full export with errors. An edit names only those that it adds."""
+async def _accepts_errors(app: App[Any], ready: ExportResult) -> bool:
     text = f'See the {format_count(len(ready.refused), "error")} under "Before you deploy".'
-    return not ready.refused or await confirm(app, f"{ready.refusal}.", text, "Write anyway")
+    return await confirm(app, f"{ready.refusal}.", text, "Write anyway")
 
 
 def check_output_path(text: str, source: Path | None = None) -> None:

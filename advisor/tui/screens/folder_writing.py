@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Any, Final
 
 from textual.content import Content
 
-from advisor.actions.export.design_file import DesignPlace, FolderEditsError
+from advisor.actions.export.design_file import FolderEditsError
 from advisor.actions.export.folder import (
     FolderUpdate,
-    preview_export_directory,
-    update_export_directory,
+    PlannedFolder,
+    write_planned_folder,
 )
 from advisor.actions.export.node_offers import KeptNodes, offer_keeping_nodes
 from advisor.formats.input_files import DESIGN_FILE
@@ -30,7 +30,6 @@ from advisor.tui.screens.dialogs import CANCEL, Ask, DialogChoice
 if TYPE_CHECKING:
     from textual.app import App
 
-    from advisor.formats.writing import Export
     from advisor.tui.open_design import OpenDesign
 
 _WRITE: Final = DialogChoice("write", "w", "Write")
@@ -39,34 +38,19 @@ _KEEP: Final = DialogChoice("keep", "k", "Keep the nodes")
 _COPIES: Final = f"Replacing keeps a copy of each file in {COPIES_FOLDER}."
 
 
-async def write_folder(
-    app: App[Any], export: Export, path: Path, work: OpenDesign
-) -> FolderUpdate | None:
-    """Return what was written; None if nothing was. Raises ``AdvisorError``."""
-    request = work.original.build_export_request()
-    place = DesignPlace(request.design_file, request.store)
-    if place.is_in(path) and work.storage.has_changed_on_disk():
-        place = DesignPlace(known=work.opened)
-    overwrite = False
-    try:
-        preview = preview_export_directory(export, path, request.catalog, place=place)
-    except (FolderEditsError, EditedFilesError) as conflict:
-        if await app.push_screen_wait(_ask_about_edits(conflict, path)) != _REPLACE.id:
-            return None
-        overwrite = True
-        preview = preview_export_directory(
-            export, path, request.catalog, overwrite=True, place=place
-        )
-    if not await _accepts_changes(app, preview, path, work):
-        return None
-    update = update_export_directory(
-        export, path, request.catalog, overwrite=overwrite, place=place
-    )
-    work.storage.note_folder_export(path, update.design_data)
-    return update
+async def write_folder(app: App[Any], planned: PlannedFolder, work: OpenDesign) -> bool:
+    """Show the notice, and return whether the folder was written. Raises ``AdvisorError``."""
+    if not await _accepts_changes(app, planned.update, planned.path, work):
+        return False
+    write_planned_folder(planned)
+    work.storage.note_folder_export(planned.path, planned.update.design_data)
+    return True
 
 
-def _ask_about_edits(conflict: FolderEditsError | EditedFilesError, path: Path) -> Ask:
+async def accepts_replacing_edits(
+    app: App[Any], conflict: FolderEditsError | EditedFilesError, path: Path
+) -> bool:
+    """Ask whether the export may replace what someone edited in the folder ``path``."""
     if isinstance(conflict, FolderEditsError):
         title = f"Your design would undo edits of {path / DESIGN_FILE}."
         keep = "To keep the edits, cancel, open that file, and make your change there."
@@ -74,7 +58,7 @@ def _ask_about_edits(conflict: FolderEditsError | EditedFilesError, path: Path) 
     else:
         title = f"You wrote or edited {format_count(len(conflict.names), 'file')} in {path}."
         text = f"{', '.join(conflict.names)}\n\n{_COPIES}"
-    return Ask(title, text, (CANCEL, _REPLACE))
+    return await app.push_screen_wait(Ask(title, text, (CANCEL, _REPLACE))) == _REPLACE.id
 
 
 async def _accepts_changes(

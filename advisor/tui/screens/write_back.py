@@ -24,7 +24,6 @@ from advisor.tui.screens.export_writing import (
     DOWNLOADED,
     UNCHANGED,
     WriteOutcome,
-    accepts_errors,
     check_output_path,
     write_export,
     write_export_to,
@@ -57,9 +56,7 @@ async def write_to_source(
                 return None
             source = source.at(path)
             if ready and not (path.exists() and _defines_cluster(work, source)):
-                if not await accepts_errors(app, ready):
-                    return None
-                return await write_export_to(app, ready.export, path, work, is_deployed=True)
+                return await write_export_to(app, ready, path, work, is_deployed=True)
         return await _confirm_and_write(app, work, source, offers_export=bool(ready))
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot write your changes", problem)

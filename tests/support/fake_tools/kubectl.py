@@ -128,6 +128,11 @@ class FakeKubectl:
 
 def _run_offline(call: Call, flags: dict[str, list[str]]) -> str:
     """Pass a call that needs no cluster to the real kubectl, without its context."""
+    if (flags["--patch"], flags.get("--output")) == (["{}"], ["json"]):
+        # The install script converts a file for each add-on, and kubectl starts slowly.
+        file = flags["--filename"][0]
+        objects = _read_objects(file, call.read_file(file), flags)
+        return "".join(f"{json.dumps(each, indent=4, sort_keys=True)}\n" for each in objects)
     names = ("--patch", "--type", "--output")
     options = tuple(f"{name}={flags[name][-1]}" for name in names if name in flags)
     return _patch_locally(options, call.read_file(flags["--filename"][0]))

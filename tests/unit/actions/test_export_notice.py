@@ -212,7 +212,7 @@ def lose(kind):
         ({"updates": (FieldUpdate("a", UpdateBehavior.UNKNOWN, ""),)}, FileEffects(),
          "the effect of some settings is unknown"),
         ({"updates": (FieldUpdate("a", UpdateBehavior.IN_PLACE, ""),)}, FileEffects(), NOTHING),
-        ({}, FileEffects(nodes=Count(6, 9)), "the node groups go from 6 to 9 nodes"),
+        ({}, FileEffects(nodes=Count(6, 9)), "the node groups go from 6 to 9 nodes in total"),
         ({}, FileEffects(added_groups=tuple("abc")), '; node group "c" is added'),
         ({}, FileEffects(added_groups=tuple("abcd")), '"c" is added; and 1 more below'),
     ],
@@ -310,7 +310,16 @@ def test_a_design_from_elsewhere_undoes_only_the_fields_that_were_edited(tmp_pat
     assert len(plan(tmp_path, other, edited=(DOMAIN,)).undone) == 2
     assert plan(tmp_path, other, place=DesignPlace(tmp_path / "a.yaml")).undone == planned.undone
     assert (
-        len(plan(tmp_path, other, place=DesignPlace(known=write(tmp_path, {MAX: 20}))).undone) == 0
+        len(
+            plan(
+                tmp_path,
+                other,
+                place=DesignPlace(
+                    tmp_path / DESIGN_FILE, digest="old", known=write(tmp_path, {MAX: 20})
+                ),
+            ).undone
+        )
+        == 0
     )
 
 
@@ -376,7 +385,7 @@ def test_an_earlier_record_has_a_design_unless_it_was_imported(tmp_path):
 
 
 def test_an_edit_in_the_wizard_counts_as_an_edit_of_the_folder(tmp_path):
-    place = DesignPlace(known=write(tmp_path, {}))
+    place = DesignPlace(tmp_path / DESIGN_FILE, digest="old", known=write(tmp_path, {}))
     assert plan(tmp_path, paths.replace(BASE, {MAX: 20}), place=place).edited_fields == (MAX,)
 
 

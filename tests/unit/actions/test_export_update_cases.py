@@ -9,7 +9,6 @@ import pytest
 from advisor import api
 from advisor.actions.export.folder import (
     holds_export,
-    preview_export_directory,
     update_export_directory,
 )
 from advisor.actions.export.folder_files import _list_added_files
@@ -43,6 +42,7 @@ from advisor.update_behavior import UpdateBehavior, classify_field
 from tests.contract.test_added_zone import AUTO_MODE, A, B, C, build
 from tests.support.existing_clusters import EKSCTL, KOPS, TERRAFORM
 from tests.support.exported_folders import answer_preset
+from tests.support.folder_previews import preview_export_directory
 from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import get_context
 

@@ -141,3 +141,19 @@ def test_templates_count_as_earlier_files_even_without_a_record(tmp_path):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).touch()
     assert EarlierExport(tmp_path, None, None).list_files() == names
+
+
+@pytest.mark.parametrize(
+    ("found", "expected"),
+    [
+        ("a:\n    b: 1\n    c: 1\n", Replace.ALWAYS),
+        ("a:\n    b: 1\n    c: 1\n    d: 1\n", Replace.IF_UNEDITED),
+        ("a:\n    b: 1\n# ours\n", Replace.NEVER),
+        ("<<<<<<< a\na: {b: 1, c: 1}\n=======\na: {b: 1, d: 1}\n>>>>>>> b\n", Replace.WITH_COPY),
+    ],
+)
+def test_a_merged_file_that_was_reformatted(found, expected):
+    sides = ["a:\n  b: 1\n  c: 1\n", "a:\n  b: 1\n  d: 1\n"]
+    assert (
+        choose_replacement(OutputFile("a.yaml", b"a:\n  b: 1\n"), found.encode(), sides) is expected
+    )

@@ -74,10 +74,23 @@ look_up() {
   LOOKED_UP="$LOOKED_UP $name"
 }
 
+# read_part FILE PART: the documents from the comment "Part: PART" up to the next such comment.
+read_part() {
+  tr -d '\r' <"$1" | awk -v part="$2" '
+    function flush() { if (part == "" || name == part) printf "%s", text; text = name = "" }
+    /^---/ { flush() }
+    /^[-{ ]*# *Part: / { marker = $NF }
+    /^[^#]*:/ { name = marker }
+    { text = text $0 "\n" }
+    END { flush() }'
+}
+
 # render FILE [PART]: replaces each ${NAME} by its looked-up value. Nothing else is expanded.
 render() {
   local text name
-  text=$(awk -v part="${2:-}" '/^# Part: / { name = $3 } part == "" || name == part' "$1") || return
+  text=$(read_part "$1" "${2:-}") || return
+  [ -n "$text" ] ||
+    fail "$1 has no content${2:+ after a comment \"# Part: $2\"}. Restore it from version control."
   for name in $LOOKED_UP; do
     text=${text//"\${$name}"/"${!name}"}
   done

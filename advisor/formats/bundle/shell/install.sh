@@ -29,7 +29,12 @@ wait_once() {
 wait_for() { retry 600 wait_once "$@"; }
 
 # Admission webhooks can lag behind their Deployment, so a rejected request is tried again.
-apply_once() { render "$@" | kube apply --server-side --force-conflicts -f -; }
+apply_once() {
+  local text
+  text=$(render "$@") || exit
+  kube apply --server-side --force-conflicts -f - <<<"$text"
+}
+
 apply() { retry 60 apply_once "$@"; }
 apply_url() { kube apply --server-side --force-conflicts -f "$1"; }
 
@@ -66,13 +71,13 @@ remove_items() {
   done <<<"$1"
 }
 
-# The cluster keeps an inventory of what the last run installed. RETIRED gets the lines of it that
-# are not in this folder's INVENTORY.
+# find_retired LINE...: the cluster keeps an inventory of what the last run installed. RETIRED gets
+# the lines of it that this folder does not have.
 find_retired() {
   local earlier
   earlier=$(kube --namespace kube-system get configmap k8s-advisor --ignore-not-found \
     -o 'jsonpath={.data.installed}')
-  INVENTORY=$(render addons/manifests.yaml inventory | sed -n 's/^    //p')
+  INVENTORY=$(printf '%s\n' "$@")
   RETIRED=$(grep -vxF "$INVENTORY" <<<"$earlier") || true
 }
 
@@ -150,8 +155,8 @@ apply_crds() {
   CHART_DIRECTORY=$(mktemp -d)
   helm pull "$@" --untar --untardir "$CHART_DIRECTORY"
   for file in "$CHART_DIRECTORY"/*/{crds,charts/crds/crds}/*.yaml; do
-    if grep -qs '^kind: CustomResourceDefinition' "$file" &&
-      ! grep -q '^  group: gateway\.networking\.' "$file"; then
+    if grep -qsE 'kind: +.?CustomResourceDefinition' "$file" &&
+      ! grep -qE 'name: +.?[a-z]+\.gateway\.networking\.' "$file"; then
       kube apply --server-side --force-conflicts -f "$file"
     fi
   done
@@ -202,23 +207,36 @@ merge_overrides() {
   kube patch --local -f - --type merge -o yaml --patch "$patch" <<<"$last"
 }
 
-# The first line of a file for Git has the checksum of the rest, which reveals later edits.
-describe_for_git() {
-  echo "# Written by addons/install.sh. Commit this file. Checksum: $(cksum | cut -d' ' -f1)"
+# sum_content TEXT: a checksum of the data and the comments, which a formatter does not change.
+sum_content() {
+  local data comments
+  data=$(kube patch --local -f - --type merge --patch '{}' -o json <<<"$1") || return
+  comments=$(sed -n 's/^[^#]*#//p' <<<"$1" | tr -d "[:space:]\"'")
+  cksum <<<"${data:-$1}$comments" | cut -d' ' -f1
+}
+
+# is_edited FILE NEW_SUM: a comment has the checksum of the rest, or in older files of its bytes.
+is_edited() {
+  local header='# Written by addons.install.sh.*Checksum: ' written text found
+  written=$(tr -d '\r' <"$1" | sed -n "s/.*$header//p")
+  text=$(tr -d '\r' <"$1" | sed "/^ *$header/d")
+  [ "$written" != "$(cksum <<<"$text" | cut -d' ' -f1)" ] || return 1
+  found=$(sum_content "$text") || return 0
+  [ "$found" != "$written" ] && [ "$found" != "$2" ]
 }
 
 # apply_gitops TEMPLATE VALUES_PATH: writes the filled-in objects for Git, and applies them.
 apply_gitops() {
-  local file=$GITOPS_DIRECTORY/${1##*/} overrides=addons/overrides/${1##*/} text
-  if [ -f "$file" ] &&
-    [ "$(head -n 1 "$file")" != "$(tail -n +2 "$file" | describe_for_git)" ]; then
+  local file=$GITOPS_DIRECTORY/${1##*/} overrides=addons/overrides/${1##*/} text header
+  text=$(render "$1" | sed -n '/^[^#-]/,$p')
+  text=$(merge_overrides "$text" "$2" "$overrides") ||
+    fail "Cannot merge $overrides. It must be a YAML mapping."
+  header="# Written by addons/install.sh. Commit this file. Checksum: $(sum_content "$text")"
+  if [ -f "$file" ] && is_edited "$file" "${header##* }"; then
     warn "$file was edited, so it is applied as it is. To use $1 and $overrides again, delete it."
-  else
-    text=$(render "$1" | sed -n '/^apiVersion:/,$p')
-    text=$(merge_overrides "$text" "$2" "$overrides") ||
-      fail "Cannot merge $overrides. It must be a YAML mapping."
+  elif ! grep -qswF "$header" "$file"; then
     mkdir -p "$GITOPS_DIRECTORY"
-    printf '%s\n' "$(describe_for_git <<<"$text")" "$text" >"$file.tmp"
+    printf '%s\n' "$header" "$text" >"$file.tmp"
     mv "$file.tmp" "$file"
   fi
   apply "$file"

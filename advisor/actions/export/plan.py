@@ -1,0 +1,160 @@
+"""Decide what an export does at its destination. A front end shows the plan, and then writes it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from enum import Flag, auto
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from advisor.actions.export.design import ExportResult, is_directory_output
+from advisor.actions.export.request import ExportRequest
+from advisor.errors import AdvisorError
+
+if TYPE_CHECKING:
+    from advisor.actions.editing.write_back import WriteBack
+    from advisor.actions.export.folder import PlannedFolder
+
+
+class Override(Flag):
+    """What the user lets an export go past."""
+
+    NOTHING = 0
+    ERRORS = auto()
+    """Those of a ``RejectedExport``."""
+    OTHER_CLUSTER = auto()
+    """An ``OccupiedDestinationError``."""
+    FOLDER_EDITS = auto()
+    """A ``FolderEditsError`` or an ``EditedFilesError``."""
+    SOURCE_EDITS = auto()
+    """A ``ConflictingEditsError``."""
+
+
+OVERWRITE: Final = Override.OTHER_CLUSTER | Override.FOLDER_EDITS | Override.SOURCE_EDITS
+
+
+@dataclass(frozen=True, slots=True)
+class RejectedExport:
+    """Nothing is written, because of ``result.refused``."""
+
+    result: ExportResult
+
+
+@dataclass(frozen=True, slots=True)
+class StreamExport:
+    """There is no path, so the front end prints or sends the export."""
+
+    result: ExportResult
+
+
+@dataclass(frozen=True, slots=True)
+class WriteBackExport:
+    """The destination has the cluster of an import, and gets only the changes."""
+
+    result: ExportResult | None
+    """With only the problems that the changes add. None if the edits need no export."""
+    write_back: WriteBack
+
+
+@dataclass(frozen=True, slots=True)
+class FileExport:
+    """The main file alone goes to ``path``."""
+
+    result: ExportResult
+    path: Path
+
+
+@dataclass(frozen=True, slots=True)
+class FolderExport:
+    """All files go to a folder, as an edit of any export in it."""
+
+    result: ExportResult
+    folder: PlannedFolder
+
+
+ExportPlan = RejectedExport | StreamExport | WriteBackExport | FileExport | FolderExport
+
+
+def plan_export(
+    request: ExportRequest,
+    target: str,
+    output: str | None,
+    generate: Callable[[], ExportResult],
+    *,
+    tool_version: str = "",
+    overrides: Override = Override.NOTHING,
+    is_preview: bool = False,
+) -> ExportPlan:
+    """Return what an export to ``output`` would write, with all that its notice needs.
+
+    Args:
+        generate: Exports the design for ``target``. Some edits of an import do without it.
+        is_preview: Leaves even an interrupted write in the folder as it is.
+
+    Raises:
+        AdvisorError: The export is impossible, or needs one more of the ``overrides``.
+    """
+    write_back = _plan_write_back(request, target, output, tool_version, overrides)
+    if write_back is not None and write_back.source.text is None:
+        return WriteBackExport(None, write_back)
+    result = generate() if write_back is None else _keep_added_problems(generate())
+    if result.refused and Override.ERRORS not in overrides:
+        return RejectedExport(result)
+    if output is None:
+        return StreamExport(result)
+    from advisor.actions.export import file, folder  # slow to import
+
+    path, export = Path(output), result.export
+    if write_back is not None:
+        if write_back.source.is_copy:
+            file.reject_outdated_names(request, export, path)
+        return WriteBackExport(result, write_back)
+    is_folder, overwrite = is_directory_output(output), Override.OTHER_CLUSTER in overrides
+    file.check_destination(request, export, path, is_folder=is_folder, overwrite=overwrite)
+    if not is_folder:
+        return FileExport(result, path)
+    planned = folder.plan_export_directory(
+        export,
+        path,
+        request.catalog,
+        overwrite=Override.FOLDER_EDITS in overrides,
+        place=request.locate_design(),
+        is_preview=is_preview,
+    )
+    return FolderExport(result, planned)
+
+
+def plan_new_base(request: ExportRequest, written: FileExport) -> WriteBack | None:
+    """Return the write-back to save if the export has filled in for the file of an import."""
+    location = request.source.location if request.source else None
+    if location is None or Path(location.path).resolve() != written.path.resolve():
+        return None
+    with suppress(AdvisorError):  # the next export tries again, and reports the reason
+        target = written.result.export.target
+        write_back = _plan_write_back(request, target, str(written.path), "", Override.NOTHING)
+        if write_back is not None and not write_back.edits:
+            return write_back
+    return None
+
+
+def _plan_write_back(
+    request: ExportRequest, target: str, output: str | None, version: str, overrides: Override
+) -> WriteBack | None:
+    if output is None or request.source is None:
+        return None
+    from advisor.actions.export.file import plan_export_write_back  # slow to import
+
+    overwrite = Override.SOURCE_EDITS in overrides
+    return plan_export_write_back(
+        request, target, Path(output), tool_version=version, overwrite=overwrite
+    )
+
+
+def _keep_added_problems(result: ExportResult) -> ExportResult:
+    """The files keep their own errors and add-ons, and a write-back describes its own risks."""
+    export = replace(result.export, unsupported_addons=())
+    return replace(
+        result, export=export, warning="", risks=(), refused=result.added_errors, other_errors=()
+    )

@@ -1,0 +1,55 @@
+"""Which plan an export gets, and what its notice says of versions and counts."""
+
+from types import SimpleNamespace
+
+import pytest
+
+from advisor import presets
+from advisor.actions.export import plan
+from advisor.actions.export.design import ExportResult
+from advisor.actions.export.file_effects import Count, FileEffects, describe_file_effects
+from advisor.formats.writing import Export
+from advisor.model import paths
+from advisor.update_behavior.classification import classify_field
+
+ERRORS = (SimpleNamespace(rule="NET-046", elements=()),)
+
+
+@pytest.mark.parametrize(
+    ("output", "known", "overrides", "expected"),
+    [
+        (None, ERRORS, plan.OVERWRITE, plan.RejectedExport),
+        (None, (), plan.Override.ERRORS, plan.StreamExport),
+        ("own.yaml", (), plan.Override.NOTHING, plan.RejectedExport),
+        ("own.yaml", ERRORS, plan.Override.NOTHING, plan.WriteBackExport),
+    ],
+)
+def test_only_added_errors_stop_a_write_back(monkeypatch, output, known, overrides, expected):
+    own = SimpleNamespace(source=SimpleNamespace(text="", is_copy=False))
+    monkeypatch.setattr("advisor.actions.export.file.plan_export_write_back", lambda *_, **__: own)
+    result = ExportResult(
+        presets.load("dev"), Export("kops", "", ()), ERRORS, original_errors=known
+    )
+    planned = plan.plan_export(own, "kops", output, lambda: result, overrides=overrides)
+    assert type(planned) is expected
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "replaces"),
+    [
+        (None, "1.37", True),
+        ("1.36.1", "1.36.2", True),
+        (None, "1.36", False),
+        ("1.36", "1.36.2", False),
+    ],
+)
+def test_another_kops_release_replaces_the_nodes(old, new, replaces):
+    field = "provisioner.version"
+    designs = (paths.replace(presets.load("dev"), {field: each}) for each in (old, new))
+    update = classify_field(*designs, field)
+    assert bool(update and update.replaces_workers and update.replaces_control_plane) == replaces
+
+
+def test_a_resized_group_has_its_own_counts():
+    effects = FileEffects(nodes=Count(12, 21), resized_groups=(("web", Count(9, 18)),))
+    assert list(describe_file_effects(effects)) == ['node group "web" goes from 9 to 18 nodes']
