@@ -147,7 +147,7 @@ def test_creation_changes_and_teardown(run, preset, tool, changes):
     for edit in ({}, *EDITS):
         design = replace(design, edit)
         update = update_export_directory(export(tool, design, bundled()), Path("out"), bundled())
-        assert not find_misnamed_steps(update.export.change_steps)
+        assert not find_misnamed_steps(update.export.folder_plan.procedure)
         scripts.append(Path("out/change.sh").read_text())
         readme = Path("out/README.md").read_text()
         assert "## Change the cluster" in readme
@@ -210,7 +210,7 @@ def test_changes_in_several_stages(run, tool, old, new):
     for changes in (old, new):
         design = build_design("eks-standard", tool, changes)
         update = update_export_directory(export(tool, design, bundled()), Path("out"), bundled())
-    assert not find_misnamed_steps(update.export.change_steps)
+    assert not find_misnamed_steps(update.export.folder_plan.procedure)
     assert not find_script_faults([Path("out/change.sh").read_text()], is_missing=True)
 
 

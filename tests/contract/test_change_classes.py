@@ -107,7 +107,7 @@ def find_disagreements(first, second):
 
 def find_wrong_warnings(first, second, settings):
     target, changes = first.export.target, second.changes
-    yield from find_misnamed_steps(second.export.change_steps)
+    yield from find_misnamed_steps(second.export.folder_plan.procedure)
     if changes.fixed_fields:
         return  # test_second_export.py lists the fields for which that is right
     classes = {update.behavior for update in changes.updates}

@@ -94,7 +94,7 @@ def list_faults(checked, advice, behavior, store):
         format_manual_steps(advice, DEFAULT_SCREEN, store, in_place=False), behavior
     )
     yield from list_text_faults(describe_write_back(write_back), behavior)
-    yield from find_misnamed_steps(advice.rollout.steps)
+    yield from find_misnamed_steps(advice.rollout.procedure)
     if write_back.effects.rollout != advice.rollout:
         yield "the write-back has other commands"
     if not (behavior.is_never_applied or advice.rollout.commands or advice.rollout.obstacle):

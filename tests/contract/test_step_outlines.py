@@ -12,9 +12,7 @@ from advisor import api
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.steps import list_numbered_steps, needs_answer, outline_steps
-from advisor.formats.steps.lines import Command
-from advisor.report.upgrade.commands import list_script_lines
+from advisor.formats.steps.step import Consent, Phase, Prose
 from tests.contract.test_tool_limits import AUTO_MODE, KARPENTER, WORKERS
 from tests.support import existing_clusters
 from tests.support.exported_folders import answer_preset
@@ -86,17 +84,24 @@ UPGRADES = {
 }
 
 
-def shorten(line):
-    mark = "$" if isinstance(line, Command) else "?" if needs_answer(line) else "-"
-    return f"   {mark} {' '.join(line.split()[:7])[:80]}".rstrip()
+MARKS = {Consent.NONE: "-", Consent.REVIEW: "?", Consent.PERSON: "!"}
 
 
-def format_outline(lines):
-    notes, steps = outline_steps(lines)
-    outline = list(map(shorten, notes))
-    for listed, step in zip(list_numbered_steps(steps), steps, strict=True):
-        outline += [f"{listed}: {listed.command}".removesuffix(": ")]
-        outline += map(shorten, (*step.setup, *step.lines))
+def shorten(part, mark="$"):
+    mark, text = (
+        (MARKS[part.consent], part.text) if isinstance(part, Prose) else (mark, part.format())
+    )
+    return f"   {mark} {' '.join(text.split()[:7])[:80]}".rstrip()
+
+
+def format_outline(procedure, phase=Phase.CHANGE):
+    outline = [shorten(notice.prose) for notice in procedure.notices if phase is Phase.CHANGE]
+    for step in procedure.select_steps(phase):
+        kinds = [f"[{kind}]" for kind in ("once", "deletes", "connects") if getattr(step, kind)]
+        heading = " ".join((step.label or "(not listed)", *kinds))
+        outline += [f"{heading}: {step.command}".removesuffix(": ")]
+        outline += [shorten(step.check, "if")] if step.check else []
+        outline += map(shorten, step.parts)
     return "\n".join(outline) + "\n"
 
 
@@ -113,7 +118,20 @@ def test_the_steps_of_a_change(target, edit):
     old, new = (writing.export(target, answer_preset(preset, each), bundled()) for each in changes)
     record = plan_export_update(old, None, bundled(), is_first=True).record
     update = plan_export_update(new, record, bundled(), is_first=False)
-    compare_with_golden(f"{target} {edit}", format_outline(update.export.change_steps))
+    procedure, lifecycle, *_ = update.export.folder_plan
+    compare_with_golden(f"{target} {edit}", format_outline(procedure))
+    for phase in (Phase.CREATION, Phase.CHANGE) if lifecycle else ():
+        assert sum(step.connects for step in procedure.select_steps(phase)) == 1
+
+
+@pytest.mark.parametrize("target", ["eksctl", "cloudformation", "terraform", "kops"])
+def test_the_steps_of_a_creation(target):
+    design = answer_preset(SELF_MANAGED if target == "kops" else EKS, PRIVATE_API)
+    first = plan_export_update(
+        writing.export(target, design, bundled()), None, bundled(), is_first=True
+    )
+    procedure = first.export.folder_plan.procedure
+    compare_with_golden(f"{target} creation", format_outline(procedure, Phase.CREATION))
 
 
 @pytest.mark.parametrize("tool", UPGRADES)
@@ -121,4 +139,4 @@ def test_the_steps_of_an_upgrade(tool, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("shop.yaml").write_text(UPGRADES[tool])
     result = api.plan_upgrade(api.load("shop.yaml"), to="1.35")
-    compare_with_golden(f"{tool} upgrade", format_outline(list_script_lines(result.commands(0))))
+    compare_with_golden(f"{tool} upgrade", format_outline(result.build_procedure(0)))

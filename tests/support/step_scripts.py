@@ -10,9 +10,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 
-from advisor.formats.exporting.step_kinds import Mode
-from advisor.formats.exporting.steps import UNTITLED, outline_steps
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.blocks import list_definitions, list_step_lines
+from advisor.formats.steps.step import Consent, Mode, Phase, Procedure, list_calls
+from advisor.formats.steps.summary import list_notice_texts
 from tests.support.programs import require_program
 
 
@@ -65,18 +65,25 @@ def shellcheck_files(paths: Iterable[Path | str], folder: Path) -> str:
     return done.stdout + done.stderr
 
 
-def find_misnamed_steps(lines: Iterable[str]) -> list[str]:
-    """Return the commands without a title, and the main commands that their step does not run."""
+def list_change_lines(procedure: Procedure) -> list[str]:
+    """Return the notices, prose and commands of a change, without the definitions."""
+    steps = procedure.select_steps(Phase.CHANGE)
+    return [*list_notice_texts(procedure), *(line for s in steps for line in list_step_lines(s))]
+
+
+def add_definitions(procedure: Procedure, commands: Iterable[str]) -> list[str]:
+    """Return some commands of ``procedure`` after its variables and functions."""
+    return [*list_definitions(procedure, [*list_calls(procedure.steps)]), *commands]
+
+
+def find_misnamed_steps(procedure: Procedure) -> list[str]:
+    """Return the main commands that their step does not run, and the questions without a title."""
     faults = []
-    steps = outline_steps(lines).steps
-    functions = [line for each in steps for line in each.setup + each.lines if "() {\n" in line]
-    for step, setup, own in steps:
-        # The setup of such a step finds out whether it is needed, and may be its main command.
-        run = setup + own if step.mode is Mode.IF_NEEDED else own
-        commands = [line for line in run if isinstance(line, Command)]
-        text = " ".join((*commands, *functions))
-        if step == UNTITLED:
-            faults.append(f"No title: {commands[0][:200]}")
+    for step in procedure.steps:
+        calls = [*list_calls([step])]
+        text = " ".join((*(call.format() for call in calls), *list_definitions(procedure, calls)))
+        if not step.title and (step.deletes or step.consent is not Consent.NONE):
+            faults.append(f"No title: {step.parts[0]}")
         elif step.mode is not Mode.MANUAL and any(w not in text for w in step.command.split()):
             faults.append(f"{step.title} does not run {step.command}")
     return faults

@@ -12,7 +12,7 @@ from tests.support.fake_tools.call import Call, ToolError, parse_flags
 from tests.support.fake_tools.eks import Cluster, FakeEks
 from tests.support.fake_tools.node_groups import NodeGroup
 
-_PLANNING = "-input= -no-color -target= -var="
+_PLANNING = "-input= -no-color -replace= -target= -var="
 _COMMAND_FLAGS = {
     "version": "",
     "init": "-input= -no-color",

@@ -409,7 +409,7 @@ def test_a_change_detaches_the_web_acl_before_it_deletes_it_and_keeps_the_logs()
     kept = " ".join(changed.teardown)
     assert re.findall(r"stack (\S+)\. It holds", kept) == ["shop-log-key", "shop-access-logs"]
     assert "no longer encrypts its logs" in kept
-    assert find_misnamed_steps(changed.change_steps) == []
+    assert find_misnamed_steps(changed.folder_plan.procedure) == []
 
 
 @named_cases(

@@ -207,7 +207,7 @@ def test_the_change_steps_are_named_and_pass_shellcheck(target: str, tmp_path: P
         update = update_export_directory(
             export(target, design, bundled()), tmp_path / "a", bundled()
         )
-    assert find_misnamed_steps(update.export.change_steps) == []
+    assert find_misnamed_steps(update.export.folder_plan.procedure) == []
     assert shellcheck([(tmp_path / "a" / "change.sh").read_text()], tmp_path) == ""
 
 
