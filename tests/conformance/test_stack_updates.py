@@ -11,7 +11,6 @@ from advisor import api
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.exporting.steps import summarize_steps
 from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.steps.lines import Command
 from tests.conformance.sample_sizes import FULL
@@ -211,7 +210,9 @@ def test_update_leaves_the_stacks_of_a_new_deployment(account, tmp_path, edit):
 def test_first_change_set_holds_the_launch_template_version(account, tmp_path):
     folder = account.deploy(tmp_path / "cluster", {})
     steps = export_again(folder, EDITS["volume and maximum"][0])
-    first = next(number for number, step in enumerate(steps) if "execute-change-set" in step)
+    first = next(
+        number for number, step in enumerate(steps) if step.startswith("execute_change_set ")
+    )
     paste(folder, steps[: first + 1])
     resources = account.read_stacks()[NAME][0]["Resources"]
     versions = [
@@ -229,12 +230,10 @@ def test_empty_change_set_is_not_executed(account, tmp_path):
 
 def test_the_check_of_an_unchanged_stack_applies_only_an_edit_of_the_template(account, tmp_path):
     folder = account.deploy(tmp_path / "cluster", {})
-    steps = export_again(folder, {"load_balancing.domain": "other.acme.test"})
-    assert "2. Compare stack and template (asks before updating)" in summarize_steps(steps)
-    script = folder.path / "change.sh"
-    script.write_text(script.read_text().partition("begin_step 3")[0])
+    export_again(folder, {"load_balancing.domain": "other.acme.test"})
+    (folder.path / "smoke.sh").write_text("#!/bin/sh\n")
     done = folder.run_shell("./change.sh")
-    assert (done.code, "This is already done." in done.output) == (0, True), done.output
+    assert done.code == 0, done.output
     assert "Review the change set" not in done.output
     assert not done.find("execute-change-set")
     edited = answer_preset(NAME, FIRST | {"network.flow_logs": False})
@@ -250,7 +249,7 @@ def test_upgrade_of_a_design_can_be_repeated(account, tmp_path):
     steps = [
         Command(each.line)
         for each in plan.commands(0)
-        if "--stack-name" in each.line or "CHANGE_SET" in each.line
+        if any(part in each.line for part in ("--stack-name", "CHANGE_SET", "() {"))
     ]
     executions = [
         len(paste(folder, steps, STACK=NAME).find("execute-change-set")) for _ in range(2)

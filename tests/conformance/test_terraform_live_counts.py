@@ -21,6 +21,7 @@ pytestmark = [
 ]
 
 GROUPS = "-target=aws_eks_node_group.workers"
+SKIPPED = ("./", "tofu init")
 # The fake tools do not pass on the environment.
 PASS_VARIABLE = 'tofu() { command tofu "$@" ${TF_VAR_workers:+"-var=workers=$TF_VAR_workers"}; }'
 
@@ -52,9 +53,8 @@ def test_replacement_starts_at_the_live_count(tmp_path):
                 **cluster, nodegroupName=name, scalingConfig={"desiredSize": count}
             )
         steps = export_to(tmp_path, {"nodes.pools[workers].instance_types": ["m7i.2xlarge"]})
-        commands = [
-            s for s in steps if isinstance(s, Command) and ("size" in s or "find_group" in s)
-        ]
+        commands = [s for s in steps if isinstance(s, Command) and not s.startswith(SKIPPED)]
+        del commands[next(n for n, c in enumerate(commands) if "tofu plan" in c) + 1 :]
         done = run_in_shell(execute, [PASS_VARIABLE, *commands], folder=tmp_path)
         assert done.code == 0, done.output
         plan = json.loads(tofu.run(tmp_path, "show", "-json", "plan").stdout)

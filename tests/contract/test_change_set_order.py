@@ -7,15 +7,17 @@ from pathlib import Path
 
 import jmespath
 import pytest
-from advisor.formats.cloudformation.changes import preview_update
-from advisor.formats.cloudformation.earlier_change_sets import TWO_UPDATES
 
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.aws.writing.change_sets import Stack
+from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.cloudformation.planner.earlier_change_sets import TWO_UPDATES
+from advisor.formats.cloudformation.planner.template_update import plan_template_edit
+from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Procedure
 from advisor.formats.yaml.documents import parse_documents
 from tests.support.exported_folders import answer_preset
 from tests.support.fake_tools.call import ToolError
@@ -134,7 +136,7 @@ def export_all(target, *edits, record=None):
 
 def run_steps(stack, steps, folder, shell="bash"):
     commands = [step for step in steps if isinstance(step, Command) and not step.startswith("./")]
-    last = max(n for n, step in enumerate(commands) if "execute-change-set" in step)
+    last = max(n for n, step in enumerate(commands) if "execute_change_set" in step)
     script = "\n".join(format_block(commands[: last + 1]))
     variables = {"BUCKET": "b", "TMPDIR": str(folder)}
     with chdir(folder):
@@ -212,9 +214,9 @@ SHORT_FORM = "!GetAtt Nodes.LatestVersionNumber"
 def edit_own_template(version=SHORT_FORM, convert=str, **edits):
     values = {"key": "a", "team": "a", "ami": "AL2023_x86_64_STANDARD", "version": version}
     old, new = (convert(OWN_TEMPLATE % each) for each in (values, values | edits))
-    stack = Stack("shop", " --region eu-west-1")
-    steps = [*preview_update(stack, parse(old), parse(new), {}, ("t.yaml", new)), stack.execute()]
-    return old, new, steps
+    stack = Stack("shop", ("--region", "eu-west-1"))
+    steps = plan_template_edit(stack, parse(old), parse(new), {}, ("t.yaml", new))
+    return old, new, list_pasted_lines(Procedure(steps))
 
 
 @pytest.mark.slow(except_first=True)
@@ -256,7 +258,7 @@ def test_reference_in_an_unusual_layout_is_left_to_the_user():
     version = "!GetAtt\n          - Nodes  # ours\n          - LatestVersionNumber"
     steps = edit_own_template(version, key="b", team="b")[2]
     assert steps[1].startswith('Set LaunchTemplate.Version of "Group" to the number')
-    assert not any(step.startswith("hold_version ") for step in steps)
+    assert not any("hold_version" in step for step in steps)
 
 
 @pytest.mark.slow
@@ -284,7 +286,7 @@ def test_template_that_cannot_take_the_cidr_stops_the_steps(tmp_path):
             "terraform",
             {},
             "-target=aws_vpc_ipv4_cidr_block_association.pods",
-            "show -json",
+            "check_plan plan",
         ),
         "a network stack": (
             "cloudformation",
@@ -292,14 +294,15 @@ def test_template_that_cannot_take_the_cidr_stops_the_steps(tmp_path):
             "aws/network.yaml",
             "--no-execute-changeset",
         ),
-        "a network module": ("terraform", EXISTING_VPC, "-chdir=network apply", "show -json"),
+        "a network module": ("terraform", EXISTING_VPC, "-chdir=network apply", "check_plan plan"),
         "eksctl": ("eksctl", EXISTING_VPC, "aws/network.yaml", "eksctl update addon"),
     },
 )
 def test_steps_wait_between_the_cidr_and_its_use(target, vpc, before, after):
     _, added, later = export_all(target, vpc, vpc | POD_CIDR, vpc | POD_CIDR | MAXIMUM)
     for export in (added, later):  # the second export may not have been applied
-        early, late = "\n".join(export.change_steps).split(f"100.64.0.0/16 {WAIT}")
+        calls = (line for line in export.change_steps if "() {" not in line)
+        early, late = "\n".join(calls).split(f"100.64.0.0/16 {WAIT}")
         assert (before in early, after in early, after in late) == (True, False, True)
     _, same = export_all(target, vpc | POD_CIDR, vpc | POD_CIDR | MAXIMUM)
     assert WAIT not in "\n".join(same.change_steps)

@@ -49,7 +49,7 @@ def test_a_first_export_changes_no_size():
 @pytest.mark.parametrize(
     ("target", "kept", "forced"),
     [
-        ("terraform", 'resize_node_group "$name" 2 8;', "2 8 3 3"),
+        ("terraform", "resize_node_group 2 8\n", "2 8 3 3"),
         ("cloudformation", "desiredSize", "GroupDesired=3"),
         ("eksctl", '--nodes "$((count < 2', "--nodes 3"),
     ],

@@ -36,9 +36,7 @@ MAX_RESOURCES: Final = 500
 """Per template (CloudFormation quotas)."""
 MAX_PARAMETERS: Final = 200
 """Per template (CloudFormation quotas)."""
-DEPLOY_COMMAND: Final = "aws cloudformation deploy "
 
-BUCKET_OPTION: Final = '--s3-bucket "${BUCKET:?set BUCKET to an S3 bucket for the template}"'
 _FORMAT: Final = "2010-09-09"
 _MAX_DESCRIPTION_LENGTH: Final = 1024
 _IN_SUB: Final = re.compile(r"\$\{([A-Za-z0-9]+)")
