@@ -51,7 +51,7 @@ def test_a_first_export_changes_no_size():
     [
         ("terraform", "resize_node_group 2 8\n", "2 8 3 3"),
         ("cloudformation", "desiredSize", "GroupDesired=3"),
-        ("eksctl", '--nodes "$((count < 2', "--nodes 3"),
+        ("eksctl", '--nodes-min 2 --nodes-max 8 --nodes "$count"', "--nodes 3"),
     ],
 )
 def test_a_third_zone_takes_no_nodes_from_the_others(target, kept, forced):

@@ -16,7 +16,6 @@ from advisor.formats.aws.writing.stack_template import (
 )
 from advisor.formats.exporting.comments import CommentedValue, render_yaml_stream
 from advisor.formats.exporting.result import ExportFile
-from advisor.formats.exporting.shell import quote_shell_word
 from advisor.model.company import Account
 from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import Tool
@@ -81,11 +80,6 @@ def list_stack_tag_options(account: Account) -> list[str]:
     """Return the words with which ``aws cloudformation deploy`` tags the stack itself."""
     pairs = [f"{key}={value}" for key, value in account.tags.items()]
     return ["--tags", *pairs] if pairs else []
-
-
-def format_stack_tags(account: Account) -> str:
-    """Return the same words for appending to a command."""
-    return "".join(f" {quote_shell_word(word)}" for word in list_stack_tag_options(account))
 
 
 def _update(value: Any, change: Callable[[Any], Any]) -> Any:

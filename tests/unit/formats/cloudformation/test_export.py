@@ -76,7 +76,7 @@ def further(part: str, name: str, changes: dict[str, Any] | None = None) -> list
 
 
 def commands(name: str = "eks-standard", changes: dict[str, Any] | None = None) -> list[str]:
-    return [line for line in exported(name, changes).commands if line.startswith("aws ")]
+    return [line for line in exported(name, changes).file_steps if line.startswith("aws ")]
 
 
 # --- whole files, and what the others hold -------------------------------------------------------
@@ -368,7 +368,7 @@ def test_existing_network_is_used_and_not_made() -> None:
 def test_what_only_the_deployer_knows_is_asked_for() -> None:
     (deploy, *_) = commands(changes=VARIANTS["subnets to make in a VPC that exists"])
     assert "--parameter-overrides InternetGatewayId=..." in deploy
-    (_tag_subnets, deploy, *_) = commands(changes=EXISTING | {"nodes.pools[0].ssh": True})
+    (deploy, *_) = commands(changes=EXISTING | {"nodes.pools[0].ssh": True})
     assert "--parameter-overrides SshKeyName=..." in deploy
     assert "=..." not in commands()[0]
 
@@ -631,10 +631,10 @@ def test_small_templates_need_no_bucket_and_large_ones_say_so() -> None:
     pools = [{"name": f"pool-{i}", "kind": "managed-node-group"} for i in range(20)]
     found = exported(changes={"nodes.pools": pools})
     assert len(found.text.encode()) > MAX_INLINE_BYTES
-    assert '--s3-bucket "${BUCKET:?' in found.commands[1]
+    assert '--s3-bucket "${BUCKET:?' in " ".join(found.commands)
     texts = {file.name: file.text for file in list_files_with_readme(found)}
-    assert texts["README.md"].count("Run export BUCKET=NAME") == 2
-    assert texts["README.md"].count("--s3-bucket") == texts["change.sh"].count("--s3-bucket") == 1
+    assert texts["README.md"].count("Run export BUCKET=NAME") == 1
+    assert texts["apply/steps.sh"].count("--s3-bucket") == 2  # a creation and an update
 
 
 @pytest.mark.slow
@@ -646,7 +646,7 @@ def test_the_steps_leave_the_template_before_a_bucket_is_needed() -> None:
         assert len(found.text.encode()) <= MAX_INLINE_BYTES
         if "update-kubeconfig" not in found.header_comment:
             assert "export -o DIR" in found.text
-            assert "--s3-bucket" not in found.commands[1]
+            assert "--s3-bucket" not in " ".join(found.commands)
             return
     pytest.fail("the steps were never left out")
 

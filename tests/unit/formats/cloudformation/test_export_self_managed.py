@@ -97,7 +97,7 @@ def test_the_header_says_what_to_take_instead() -> None:
     ("name", "stack_name"), [("2016-true-ha", "k8s-2016-true-ha"), ("dev", "dev")]
 )
 def test_a_stack_has_a_name_that_starts_with_a_letter(name: str, stack_name: str) -> None:
-    commands = [line for line in exported(name).header if "--stack-name" in line]
+    commands = [line for line in exported(name).commands if "--stack-name" in line]
     assert commands
     assert all(f"--stack-name {stack_name} " in line for line in commands)
 
@@ -462,7 +462,7 @@ def test_user_data_fits_and_parses(name: str) -> None:
 
 def test_the_oidc_issuer_is_a_parameter_of_the_deploy_command() -> None:
     commands = " ".join(exported("ha-kops", {"identity.authentication": "oidc"}).commands)
-    assert "--parameter-overrides OidcIssuerUrl=..." in commands
+    assert '--parameter-overrides OidcIssuerUrl="${OidcIssuerUrl:?' in commands
     assert "OidcIssuerUrl" not in preset("ha-kops")["Parameters"]
 
 
