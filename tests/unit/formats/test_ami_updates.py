@@ -107,7 +107,7 @@ _AWS_CLI = "update-nodegroup-version --cluster-name eks-standard --region eu-cen
             *("the latest Ubuntu AMI", "SSM::Parameter::Value", "{{resolve:ssm:"),
         ),
         "Karpenter": ("spot-saver", "eksctl", {}, "install.sh karpenter", "_RELEASE}", "@latest"),
-        "kops": ("ha-kops", "kops", {}, "UPDATE_AMI=yes ./change.sh", "./pin-amis.sh", "ami-0"),
+        "kops": ("ha-kops", "kops", {}, "UPDATE_AMI=yes ./apply.sh", "./pin-amis.sh", "ami-0"),
         "CAPA": ("eks-standard", "capa", {}, "CAPA replaces", "eksLookupType", "amiVersion"),
         "kubeadm": ("ha-kops", "kubeadm", {}, "operating system yourself", "", "ImageId:"),
     },
