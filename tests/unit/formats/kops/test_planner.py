@@ -17,6 +17,7 @@ from advisor.formats.kops.planner.own_files import plan_rollout
 from advisor.formats.steps.step import Consent, Mode, Phase, Procedure, Resource
 from tests.support.access_designs import AUDITORS, grant
 from tests.support.protected_designs import PRIVATE_API
+from tests.support.retired_resources import plan_after
 from tests.support.tables import build_design, named_cases
 
 CLUSTER = KopsCluster("shop")
@@ -156,3 +157,9 @@ def test_the_identity_mappings_past_the_end_of_the_list_are_deleted(before, afte
 @pytest.mark.parametrize(("release", "main"), [((1, 30), "rolling-update"), ((1, 31), "reconcile")])
 def test_the_main_command_follows_the_kops_release(release, main):
     assert CLUSTER.apply(release).command == f"kops {main} cluster --yes"
+
+
+def test_a_later_export_deletes_only_the_retired_group():
+    plan = plan_after("kops", {}, (NODE_GROUP, "old"))
+    deletions = [step.command for step in (*plan.apply, *plan.clean_up) if step.deletes]
+    assert deletions == ["kops delete instancegroup old"]
