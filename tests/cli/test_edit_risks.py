@@ -103,7 +103,7 @@ def test_advise_deletes_the_node_group_in_the_cluster_of_the_file(run: Run, tmp_
     output = run("advise", "shop.yaml", "--rule", "NODE-076").err
     said = unwrap(output + read_scripts(output))
     assert "eksctl delete nodegroup --cluster Shop-EU " in said
-    assert '--name web-al2023 --wait --nodes "$needed"' in said
+    assert 'grow_node_group managed web-al2023 "$needed"' in said
     assert "Adapt preBootstrapCommands" in said
 
 

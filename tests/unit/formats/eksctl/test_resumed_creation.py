@@ -5,6 +5,7 @@ import pytest
 from tests.support.access_designs import OIDC, ROLES
 from tests.support.applied_folders import AppliedFolder
 from tests.support.exported_folders import answer_preset
+from tests.support.formatters import reformat_folder
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs("kubectl")]
 
@@ -25,12 +26,13 @@ SHAPES = {
 
 @pytest.mark.sample(shape=["late node groups", "a second config"])
 @pytest.mark.parametrize("shape", SHAPES)
-def test_a_creation_that_fails_early_is_completed(tmp_path, shape):
+def test_a_creation_that_fails_early_is_completed_also_from_reformatted_files(tmp_path, shape):
     folder = AppliedFolder(tmp_path, "eksctl", answer_preset(*SHAPES[shape]))
     empty = folder.save()
     folder.apply("--create")
     created = folder.read_state()
     folder.restore(empty)
+    reformat_folder(folder.path)
     assert folder.run("./apply.sh --create --yes", FAKE_STAGE="access entries").code == 1
     assert folder.account.cluster.is_public == created["cluster"].is_public
     folder.apply()
