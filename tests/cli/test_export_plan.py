@@ -61,7 +61,7 @@ def test_check_and_export_name_addons_without_a_release(run):
     ("target", "preset"), [("eksctl", "eks-standard"), ("cloudformation", "ha-kops")]
 )
 def test_an_addon_without_a_release_keeps_its_resources(tmp_path, target, preset):
-    uses = {"storage.efs": True, "platform.backup_tool": "velero", "goals.compliance": ["pci"]}
+    uses = {"storage.efs": True, "platform.backup_tool": True, "goals.compliance": ["pci"]}
     uses |= {"regions.backup_regions": ["eu-west-1"]}
     files = []
     for version in ("1.36", "1.38.0"):

@@ -91,8 +91,10 @@ def test_an_edited_file_for_git_is_kept_by_the_script_and_by_an_export(tmp_path:
 
 def test_a_reformatted_folder_installs_the_same_objects(tmp_path: Path) -> None:
     folder = export_with(tmp_path, "flux")
+    assert folder.run("prepare.sh").code == 0
     objects = folder.toolbox.kubectl.objects
-    assert folder.run(INSTALL).code == 0
+    run = folder.run(INSTALL)
+    assert run.code == 0, run.output[-600:]
     first = list(objects)
     reformat_folder(folder.path, "\r\n")
     committed = (folder.path / COMMITTED).read_bytes()

@@ -22,9 +22,9 @@ FILLED = {
         {"arn": f"{_ROLE}shop", "permissions": "edit", "namespaces": ["shop"]},
     ],
     "addons.installed": [{"name": "kyverno", "version": "1.15.0"}],
-    "addons.webhooks": [{"name": "validate.acme.test"}],
-    "assumptions.availability": {"zone.outages_per_year": 0.5},
-    "assumptions.cost": {"traffic.cross_zone_share": 0.5},
+    "addons.webhooks": [{"name": "policy"}],
+    "assumptions.availability": {"zone.rate_per_year": 0.5},
+    "assumptions.cost": {"metrics.observations_per_pod": 8},
     "waivers": [{"rule": "ETCD-006", "reason": "Planned", "who": "ops", "until": "2027-06-01"}],
     f"{WORKERS}.labels": {"acme.test/team": "a"},
     f"{WORKERS}.taints": [{"key": "acme.test/team", "value": "a", "effect": "PreferNoSchedule"}],
@@ -42,8 +42,8 @@ _VALUES = OTHER_VALUES | {
 _NEW_KEYS = {
     "notes": {f"{WORKERS}.max": "For the sale."},
     "placement.zone_ids": {"eu-central-1b": "euc1-az3"},
-    "assumptions.cost": {"metrics.observations_per_pod": 0},
-    "assumptions.availability": {"zone.outages_per_year": [0.1, 0.5, 1]},
+    "assumptions.cost": {"traffic.cross_zone_share": 0.5},
+    "assumptions.availability": {"zone.rate_per_year": [0.1, 0.5, 1]},
 }
 _NOT_EDITED = ("origin", "schema_version", "provisioner.tool", "control_plane.managed")
 
