@@ -42,7 +42,7 @@ _VALUES = OTHER_VALUES | {
 _NEW_KEYS = {
     "notes": {f"{WORKERS}.max": "For the sale."},
     "placement.zone_ids": {"eu-central-1b": "euc1-az3"},
-    "assumptions.cost": {"traffic.cross_zone_share": 0.5},
+    "assumptions.cost": {"traffic.zone_aware_leak": 0.5},
     "assumptions.availability": {"zone.rate_per_year": [0.1, 0.5, 1]},
 }
 _NOT_EDITED = ("origin", "schema_version", "provisioner.tool", "control_plane.managed")

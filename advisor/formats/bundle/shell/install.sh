@@ -228,7 +228,7 @@ is_edited() {
 # apply_gitops TEMPLATE VALUES_PATH: writes the filled-in objects for Git, and applies them.
 apply_gitops() {
   local file=$GITOPS_DIRECTORY/${1##*/} overrides=addons/overrides/${1##*/} text header
-  text=$(render "$1" | sed -n '/^[^#-]/,$p')
+  text=$(render "$1" | sed -n '/^ *[^-# ]/,$p')
   text=$(merge_overrides "$text" "$2" "$overrides") ||
     fail "Cannot merge $overrides. It must be a YAML mapping."
   header="# Written by addons/install.sh. Commit this file. Checksum: $(sum_content "$text")"
