@@ -53,6 +53,9 @@ from advisor.plan.provisioning import vpc_exists
 _LIBRARY: Final = Library("advisor.formats.capa.planner", "resources.sh")
 _ARN: Final = re.compile(r"[a-z0-9:/-]+")
 _WORD: Final = re.compile(r"[a-z0-9][a-z0-9.-]*")
+_DEFAULT_VERSION: Final = (
+    "addons[0].addonVersions[?compatibilities[0].defaultVersion]|[0].addonVersion"
+)
 _ENCRYPTION_CONFIG: Final = (
     "{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: "
     "[{resources: [secrets], providers: [{secretbox: {keys: [{name: first, secret: %s}]}}, "
@@ -80,9 +83,11 @@ def list_feature_gates(draft: CapaDraft) -> Iterator[str]:
 def create_key_pair(draft: CapaDraft) -> Iterator[Step]:
     """Yield the step that creates any SSH key pair and saves its private key."""
     if name := get_ssh_key_name(draft):
+        create = ("aws", "ec2", "create-key-pair", "--key-name", name)
+        output = ("--query", "KeyMaterial", "--output", "text")
         yield Step(
             "Create the SSH key pair",
-            [call_function(_LIBRARY, "create_key_pair", name)],
+            [call_function(_LIBRARY, "save_private_key", f"{name}.pem", *create, *output)],
             "aws ec2 create-key-pair",
             check=_look_for("NotFound", "aws", "ec2", "describe-key-pairs", "--key-names", name),
         )
@@ -131,8 +136,11 @@ def build_manifest_source(draft: CapaDraft) -> ManifestSource:
     if not names:
         return [draft.file()]
     # The exported file stays as it is, so that a later export can replace it.
-    minor = get_kubernetes_minor(draft.design)
-    return call_function(_LIBRARY, "fill_addon_versions", draft.file(), minor, *names)
+    return call_function(_LIBRARY, "fill_addon_versions", draft.file(), " ".join(names)).extend(
+        *("aws", "eks", "describe-addon-versions"),
+        *("--kubernetes-version", get_kubernetes_minor(draft.design)),
+        *("--query", _DEFAULT_VERSION, "--output", "text", "--addon-name"),
+    )
 
 
 def set_secrets_key(draft: CapaDraft) -> Iterator[Step]:

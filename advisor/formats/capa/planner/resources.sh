@@ -1,25 +1,20 @@
 # shellcheck shell=bash disable=SC2046,SC2059,SC2116
-# The comment at the top of a single exported file also shows these, so they are short.
+# A single exported file shows the first four in its header, which has at most 20 lines.
 
-# create_key_pair NAME: a redirection would empty the file of an existing key pair.
-create_key_pair() {
-  local key
-  key=$(aws ec2 create-key-pair --key-name "$1" --query KeyMaterial --output text) || return
-  (umask 077 && printf '%s\n' "$key" > "$1.pem")
-}
+# save_private_key FILE COMMAND...: a redirection would empty the file of an existing key pair.
+save_private_key() { (umask 077 && key=$("${@:2}") && printf '%s\n' "$key" > "$1"); }
+
+print_random_key() { (set -o pipefail && head -c 32 /dev/urandom | base64); }
 
 # pipe_random_key FORMAT COMMAND...: the key stays in neither a file nor the user's shell.
-pipe_random_key() { (set -o pipefail; key=$(head -c 32 /dev/urandom | base64) && printf "$1" "$key" | "${@:2}"); }
+pipe_random_key() { (key=$(print_random_key) && printf "$1" "$key" | "${@:2}"); }
 
-# fill_addon_versions FILE KUBERNETES ADDON...: prints FILE with the default versions of EKS.
+# fill_addon_versions FILE ADDONS COMMAND...: prints FILE with what COMMAND prints for each add-on.
 fill_addon_versions() {
-  local addon version edits=''
-  for addon in "${@:3}"; do
-    version=$(aws eks describe-addon-versions --kubernetes-version "$2" --addon-name "$addon" --output text \
-      --query 'addons[0].addonVersions[?compatibilities[0].defaultVersion]|[0].addonVersion') || return
-    edits+="s/VERSION-OF-${addon}([^a-z0-9-]|\$)/$version\\1/;"
-  done
-  sed -E "$edits" "$1"
+  local name build edits=''
+  for name in $(echo "$2"); do
+    build=$("${@:3}" "$name") && edits+="s/VERSION-OF-${name}([^a-z0-9-]|\$)/$build\\1/;" || return
+  done && sed -E "$edits" "$1"
 }
 
 # create_gateway_endpoint SERVICE VPC ROUTE_TABLES

@@ -36,7 +36,7 @@ raise_replicas() {
   fi
 }
 
-# resize_existing_group NAME MIN MAX [LOW [HIGH]]: a cluster can have skipped the export that added it.
+# resize_existing_group NAME MIN MAX [LOW [HIGH]]: a cluster may not have the group yet.
 resize_existing_group() {
   local found
   found=$(is_found NotFound run_aws eks describe-nodegroup \

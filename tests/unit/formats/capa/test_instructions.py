@@ -59,6 +59,12 @@ def test_add_on_versions_are_filled_in_without_editing_the_manifest(tmp_path, la
     assert (folder.path / exported.file).read_text() == manifest
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("preset", ["eks-standard", "ha-kops"])
+def test_the_commands_fit_in_the_header_of_a_single_file(preset):
+    assert "kubectl apply -f" in export_preset(preset, {"nodes.pools[0].ssh": True}).text
+
+
 def test_the_providers_are_running_before_the_manifest_is_applied():
     assert find_command(export_preset("ha-kops"), "clusterctl init").endswith(" --wait-providers")
 
