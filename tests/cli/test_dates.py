@@ -38,7 +38,7 @@ def test_a_later_export_adds_a_warning_and_keeps_the_pending_steps(run, tmp_path
         assert done.code == 0
         return " ".join(done.err.split())
 
-    readme, script = tmp_path / "out/README.md", tmp_path / "out/change.sh"
+    readme, script = tmp_path / "out/README.md", tmp_path / "out/apply/steps.sh"
     run("new", "a", "--preset", "ha-kops")
     export()
     run("ask", "a", "--answer", "control_plane.instance_type=m6i.xlarge", "--no-input")

@@ -15,17 +15,13 @@ from advisor.errors import StorageError
 from advisor.formats import writing
 from advisor.report.changes.export_changes import format_apply_steps, format_changes
 from advisor.report.layout.screen import Screen
-from advisor.store.output_folder import (
-    COPIES_FOLDER,
-    MAX_RECORD_BYTES,
-    RECORD,
-    DamagedRecordError,
-)
+from advisor.store.output_folder import COPIES_FOLDER, MAX_RECORD_BYTES, RECORD, DamagedRecordError
 from tests.support.exported_folders import answer_preset
 from tests.support.folder_previews import preview_export_directory
 
 CIDRS = "control_plane.endpoint.public_cidrs"
 NEW_VPC = {"network.vpc_cidr": "10.9.0.0/16"}
+CREATE = "To create the cluster: ./apply.sh --create"
 NEW_TYPE = {"nodes.pools[workers].instance_types": ["m7i.2xlarge"]}
 PRIVATE_VPN = {"control_plane.api_scheme": "internal", "control_plane.private_path": "vpn"}
 
@@ -45,16 +41,19 @@ def read_readme(folder):
 
 
 def read_steps(folder):
-    return read_readme(folder) + (folder / "change.sh").read_text()
+    text = "".join((folder / name).read_text() for name in ("apply.sh", "apply/steps.sh"))
+    return re.sub(r" \\\n +", " ", text)
 
 
 @pytest.mark.slow
 def test_changed_node_group_is_replaced_also_after_a_skipped_export(tmp_path):
-    assert export_to(tmp_path, "eksctl") == ""
+    assert export_to(tmp_path, "eksctl") == CREATE
     output = export_to(tmp_path, "eksctl", NEW_TYPE)
     assert "-> [m7i.2xlarge]" in output
     assert 'node group "workers" are replaced' in output
-    assert output.index("eksctl create nodegroup") < output.index("eksctl delete nodegroup")
+    assert output.endswith("./apply.sh --plan")
+    steps = read_steps(tmp_path)
+    assert steps.rindex("eksctl create nodegroup") < steps.index("eksctl delete nodegroup")
     deletion = re.search("eksctl delete nodegroup --cluster .*", read_steps(tmp_path))[0]
     export_to(tmp_path, "eksctl", NEW_TYPE | {"control_plane.logs": ["api"]})
     assert deletion in read_steps(tmp_path)
@@ -67,20 +66,20 @@ def test_each_region_whose_files_change_gets_its_steps(tmp_path):
     standby = {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]}
     export_to(tmp_path, "terraform")
     added = export_to(tmp_path, "terraform", standby)
-    assert "To create the cluster in eu-west-1, follow regions/eu-west-1/README.md." in added
-    assert "regions/eu-west-1/change.sh" not in added
+    assert "One of its steps creates the cluster in eu-west-1." in added
+    assert "regions/eu-west-1/apply.sh" not in added
     changed = export_to(tmp_path, "terraform", standby | NEW_TYPE)
     assert re.search(
-        r" \./change.sh .* in eu-west-1 too .* 1\. .*regions/eu-west-1/change.sh$", changed
+        r" \./apply.sh .* in eu-west-1 too .*regions/eu-west-1/apply.sh --plan$", changed
     )
-    assert "To create" not in changed
+    assert "creates the cluster" not in changed
 
 
 @pytest.mark.slow
 def test_unchanged_design_changes_no_file(tmp_path):
     export_to(tmp_path, "eksctl")
     before = read_readme(tmp_path), (tmp_path / RECORD).read_text()
-    assert export_to(tmp_path, "eksctl") == ""
+    assert export_to(tmp_path, "eksctl") == CREATE
     assert (read_readme(tmp_path), (tmp_path / RECORD).read_text()) == before
 
 
@@ -104,22 +103,15 @@ def test_eksctl_endpoints_keep_their_logical_ids(tmp_path):
 def test_removed_cidr_leaves_the_stack_parameter(tmp_path):
     export_to(tmp_path, "cloudformation", {CIDRS: ["192.88.99.0/24", "192.88.98.0/24"]})
     export_to(tmp_path, "cloudformation")
-    deploy = (tmp_path / "change.sh").read_text().partition("--parameter-overrides")[2]
+    deploy = read_steps(tmp_path).partition("--parameter-overrides")[2]
     assert "=192.88.99.0/24" in deploy
     assert "192.88.98.0/24" not in deploy
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("target", "update", "guard"),
-    [
-        ("eksctl", "## Change the cluster", "eksctl create cluster"),
-        ("kops", "kops replace", "kops create -f"),
-        ("cloudformation", "--no-fail-on-empty-changeset", "= 0 ] &&\naws cloudformation deploy"),
-        ("terraform", "Review what the plan replaces", "fi &&\ntofu apply"),
-    ],
-)
-def test_new_cluster_is_written_with_a_warning_and_copies(tmp_path, target, update, guard):
+@pytest.mark.parametrize("target", ["eksctl", "kops", "cloudformation", "terraform"])
+def test_new_cluster_is_written_with_a_warning_and_copies(tmp_path, target):
+    update = "NEEDS_NEW_CLUSTER=''"
     export_to(tmp_path, target)
     earlier = read_readme(tmp_path)
     assert update in read_steps(tmp_path)
@@ -134,8 +126,9 @@ def test_new_cluster_is_written_with_a_warning_and_copies(tmp_path, target, upda
         assert output.startswith("Warning: this export needs a new cluster")
         assert "network.vpc_cidr: 10.0.0.0/16 -> 10.9.0.0/16" in output
         assert readme.split("\n")[2] == "## New cluster needed"
-        assert update not in output + read_steps(tmp_path)
-        assert guard in readme
+        assert "--plan" not in output + readme
+        assert "NEEDS_NEW_CLUSTER=yes" in read_steps(tmp_path)
+        assert (tmp_path / "change.sh").read_text().endswith("exit 1\n")
     assert (tmp_path / COPIES_FOLDER / "1/README.md.bak").read_text() == earlier
     (tmp_path / NEW_CLUSTER_FILE).unlink()
     export_to(tmp_path, target, NEW_VPC | NEW_TYPE)

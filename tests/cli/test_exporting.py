@@ -20,7 +20,7 @@ from advisor.model.document import read_design
 from advisor.tui import WizardResult
 from tests.cli.conftest import Run
 from tests.support.design_corpus import EKS
-from tests.support.pasting import join_block, read_blocks
+from tests.support.pasting import read_blocks
 
 
 @pytest.mark.slow
@@ -32,6 +32,7 @@ def test_a_folder_gets_every_file_and_the_commands_in_order(run: Run, tmp_path: 
     files = (*export.files, *export.deployment_files)
     names = {export.file, *(file.name for file in files), "README.md", "COVERAGE.md"}
     names |= {".k8s-advisor-files", "change.sh", "cluster.design.yaml"}
+    names |= {".gitattributes", "apply.sh", "apply/steps.sh", "apply/library.sh"}
     written = [path for path in (tmp_path / "out").rglob("*") if path.is_file()]
     assert {path.relative_to(tmp_path / "out").as_posix() for path in written} == names
     assert os.access(tmp_path / "out" / "addons" / "install.sh", os.X_OK)
@@ -41,10 +42,8 @@ def test_a_folder_gets_every_file_and_the_commands_in_order(run: Run, tmp_path: 
         .endswith(export.text.removeprefix(export.header_comment))
     )
     readme = (tmp_path / "out" / "README.md").read_text()
-    commands = export.commands
-    assert commands
-    creation = readme.partition("## Change the cluster")[0]
-    assert " &&\n".join(read_blocks(creation)) == join_block(commands)
+    assert read_blocks(readme)[0] == "./apply.sh --create"
+    assert done.err.endswith("out/apply.sh --create\n")
     headings = [line for line in readme.splitlines() if line.startswith("## ")]
     assert (headings[0], headings[-1]) == ("## Fill in before you start", "## Tear down")
     for file in export.files:

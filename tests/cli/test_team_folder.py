@@ -284,8 +284,8 @@ def test_the_readme_lists_each_step_with_its_command(team):
     team.export()
     readme = (FOLDER / "README.md").read_text()
     assert "Test the cluster: `./smoke.sh`\n" in readme
-    assert "Wait for Ready nodes that can take the pods\n" in readme
-    assert "auto-mode-config" not in (FOLDER / "change.sh").read_text()
+    assert "delete nodegroup" not in readme  # only the cluster knows whether that is pending
+    assert "auto-mode-config" not in (FOLDER / "apply/steps.sh").read_text()
 
 
 @pytest.mark.slow
@@ -600,14 +600,14 @@ def test_one_export_repairs_the_merge_of_two_changes(team, target, seed):
     assert our_text.encode() in deployed
     assert their_text.encode() in deployed
     assert files[str(main_file)] == main_file.read_bytes()
-    for name in ("README.md", "change.sh"):
+    for name in ("README.md", "apply.sh"):
         steps = list_unnumbered_lines((FOLDER / name).read_bytes())
         assert steps <= list_unnumbered_lines(files[f"infra/{name}"])
 
 
 def list_unnumbered_lines(text):
     """The export after a merge can have more steps, because either side may be deployed."""
-    return set(re.sub(rb"(?m)^(begin_step |  say ')?\d+\.? ", b"", text).splitlines())
+    return set(re.sub(rb"(?m)^\d+\. ", b"", text).splitlines())
 
 
 @pytest.mark.slow

@@ -79,5 +79,5 @@ async def test_filling_in_after_a_write_leads_to_creating_the_cluster(
         await user.press("enter", then="Write this change")
         text = await user.press("enter", then="Next steps for a running cluster")
         assert text.index("Next steps for a new cluster") < text.index("Next steps for a running")
-        assert "Step 2: Create the cluster" in text
+        assert "Create the cluster" in text
         assert "Fill in" not in text

@@ -139,12 +139,16 @@ async def test_the_name_is_asked_before_the_first_export(wizard, tmp_path):
         await user.type("shop")
         await user.press("enter", then="shop-cloudformation")
         screen = await user.press("enter", then="⏎ Fill in")
-        assert screen.index("Files written") < screen.index("Step 1") < screen.index("Before you")
+        assert (
+            screen.index("Files written")
+            < screen.index("Create the cluster")
+            < screen.index("Before you")
+        )
         await user.press("down enter", then="⏎ Copy the commands")
         await user.press("w", then="Export for", without="Name the cluster")
     assert (tmp_path / "shop-cloudformation/README.md").is_file()
     copied = app.clipboard.splitlines()
-    assert copied == ["cd shop-cloudformation &&", "./preflight.sh &&", "./prepare.sh"]
+    assert copied == ["./shop-cloudformation/apply.sh --create"]
 
 
 @pytest.mark.slow

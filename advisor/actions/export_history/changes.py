@@ -30,9 +30,10 @@ from advisor.formats.exporting.erased_volumes import track_local_volumes
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.local_volumes import list_groups_with_volumes
+from advisor.formats.exporting.readme_sections import NEW_CLUSTER_HEADING
 from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.exporting.standbys import REGIONS_FOLDER
-from advisor.formats.steps.lines import Command, Detail, Heading
+from advisor.formats.steps.lines import Command, Detail
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.folder_design import NOT_DEPLOYED
@@ -182,7 +183,7 @@ def restrict_to_new_cluster(export: Export, reasons: Sequence[str]) -> Export:
         folder_plan = folder_plan._replace(new_cluster="\n".join(reasons))
         export = replace(export, folder_plan=folder_plan, render_creation=None)
     stop = "Creating the cluster fails while the earlier one exists. If a command fails, stop."
-    header = (title, Heading("New cluster needed"), *describe_new_cluster(reasons), stop, *lines)
+    header = (title, NEW_CLUSTER_HEADING, *describe_new_cluster(reasons), stop, *lines)
     regions = {
         name: restrict_to_new_cluster(each, reasons) for name, each in export.regions.items()
     }

@@ -14,7 +14,7 @@ from pathlib import PurePosixPath
 from typing import Final
 
 from advisor.actions.export_history.record import ExportRecord
-from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT
+from advisor.formats.exporting.folder_scripts import STEP_SCRIPTS
 from advisor.formats.exporting.history import HistoryEntry
 from advisor.model.design import Design
 from advisor.model.design_merge import merge_designs
@@ -95,8 +95,8 @@ def choose_replacement(file: OutputFile, found: bytes, sides: Sequence[str]) -> 
     texts = (*sides, file.data.decode(errors="replace"))
     versions = [_count_lines(side) for side in texts]
     conflict = split_conflict_sides(text)
-    if PurePosixPath(file.name).name == CHANGE_SCRIPT:
-        # Both sides can add the same line of a numbered step, in different places.
+    if any(PurePosixPath(file.name).match(script) for script in STEP_SCRIPTS):
+        # Both sides can add the same line of a step, in different places.
         generated = [*versions, sum(map(_count_lines, sides), Counter[str]())]
     else:
         generated = versions

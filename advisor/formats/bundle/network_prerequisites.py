@@ -15,6 +15,7 @@ from advisor.formats.aws.writing.vpc import list_endpoint_services
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import has_private_nodes
 from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.calls import Call, call_program
 from advisor.formats.steps.lines import Command, Heading
 from advisor.model.design import Design
 from advisor.model.existing_egress import list_tables_without_gateway_endpoint
@@ -43,7 +44,7 @@ _NO_DEFAULT_ROUTE: Final = (
 def describe_network_prerequisites(deployment: Deployment) -> Iterator[str]:
     """Yield the step for the owner of the network, if there is anything to do."""
     if _lacks_default_route(deployment):
-        yield Heading("Step 1a: Create and connect the VPC first")
+        yield Heading("Create and connect the VPC first")
         yield _NO_DEFAULT_ROUTE
         yield (
             "Before you continue, have the VPC and its subnets created from the address plan in "
@@ -63,7 +64,7 @@ def describe_network_prerequisites(deployment: Deployment) -> Iterator[str]:
         *_describe_flow_logs(deployment.design),
     ]
     if steps:
-        yield Heading("Step 1a: Prepare the existing VPC")
+        yield Heading("Prepare the existing VPC")
         yield "If another team owns the VPC, agree on this step with them."
         yield from steps
 
@@ -83,25 +84,25 @@ def summarize_network_prerequisites(deployment: Deployment) -> Iterator[str]:
         yield "The new interface endpoints affect every client in the VPC, through private DNS."
 
 
-def list_network_checks(deployment: Deployment) -> Iterator[str]:
+def list_network_checks(deployment: Deployment) -> Iterator[Call]:
     """Yield the preflight commands that check that step."""
     design = deployment.design
     if _lacks_default_route(deployment):
-        yield format_command("warn_if_new", f"{_NO_DEFAULT_ROUTE} See step 1a in README.md.")
+        yield call_program("warn_if_new", f"{_NO_DEFAULT_ROUTE} See README.md.")
     if not vpc_exists(design):
         return
     if design.network.vpc_id:
-        yield format_command("check_vpc", design.network.vpc_id)
+        yield call_program("check_vpc", design.network.vpc_id)
     else:
-        yield format_command("find_vpc", next(s.id for s in design.network.subnets if s.id))
+        yield call_program("find_vpc", next(s.id for s in design.network.subnets if s.id))
     added = _list_owner_resources(deployment)
-    yield format_command("check_vpc_owner", *([", ".join(added)] if added else ()))
+    yield call_program("check_vpc_owner", *([", ".join(added)] if added else ()))
     if _needs_unlisted_public_subnets(design):
-        yield format_command("check_unlisted_subnets", _ROLE_TAGS[Scheme.PUBLIC])
+        yield call_program("check_unlisted_subnets", _ROLE_TAGS[Scheme.PUBLIC])
     for tag, ids in _map_load_balancer_subnets(design).items():
         if not deployment.tags_existing_subnets:
-            yield format_command("check_subnet_tags", tag, *ids)
-        yield format_command("check_other_tagged_subnets", tag, *ids)
+            yield call_program("check_subnet_tags", tag, *ids)
+        yield call_program("check_other_tagged_subnets", tag, *ids)
     yield from _list_endpoint_checks(deployment)
 
 
@@ -233,21 +234,21 @@ def _describe_missing_s3_endpoint(deployment: Deployment) -> Iterator[str]:
     yield f"When the VPC was read, no gateway endpoint was in {', '.join(tables)}. {effect}"
 
 
-def _list_endpoint_checks(deployment: Deployment) -> Iterator[str]:
+def _list_endpoint_checks(deployment: Deployment) -> Iterator[Call]:
     design, added = deployment.design, deployment.added_endpoints
     interfaces = [service for service in added if service not in GATEWAY_ENDPOINTS]
     if interfaces:
-        yield format_command("check_new_interface_endpoints", *interfaces)
+        yield call_program("check_new_interface_endpoints", *interfaces)
     expected = _list_expected_endpoints(deployment)
     if interfaces := [service for service in expected if service not in GATEWAY_ENDPOINTS]:
-        yield format_command("check_interface_endpoints", *interfaces)
+        yield call_program("check_interface_endpoints", *interfaces)
     tables = _list_node_route_tables(design)
     for service in sorted(GATEWAY_ENDPOINTS):
         if service in expected:
-            yield format_command("check_gateway_endpoint", service, *tables)
+            yield call_program("check_gateway_endpoint", service, *tables)
         elif service in added and all(subnet.id for subnet in subnets(design)):
             # In new route tables, a second gateway endpoint conflicts with nothing.
-            yield format_command("check_new_gateway_endpoint", service, *tables)
+            yield call_program("check_new_gateway_endpoint", service, *tables)
 
 
 def _list_node_route_tables(design: Design) -> list[str]:

@@ -28,7 +28,7 @@ from advisor.formats.exporting.bundle_model.placeholders import get_domain, list
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.readme_sections import CREATE_HEADING, DETAILS_HEADING
-from advisor.formats.exporting.result import Placeholder
+from advisor.formats.exporting.result import CREATE_COMMAND, Placeholder
 from advisor.formats.steps.blocks import list_step_lines
 from advisor.formats.steps.calls import Call, call_program
 from advisor.formats.steps.lines import Command, Detail, Heading
@@ -96,7 +96,7 @@ def _describe_script(deployment: Deployment, own: TargetInstructions) -> Iterato
     yield from _describe_needs(deployment)
     yield from own.needs
     yield from _describe_alerts(deployment)
-    yield Command(f"./{APPLY_SCRIPT} --create")
+    yield CREATE_COMMAND
     yield (
         "The script lists its steps and asks before it starts. In a pipeline, add --yes. If a step "
         "fails, fix the cause and run the script again. Omit --create once the cluster exists."

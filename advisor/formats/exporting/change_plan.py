@@ -63,6 +63,8 @@ class FolderPlan(NamedTuple):
     lifecycle: Lifecycle | None = None
     current: Sequence[Resource] = ()
     new_cluster: str = ""
+    new_notices: Sequence[str] = ()
+    """The notices that the previous export did not have."""
 
 
 ChangePlanner = Callable[[Mapping[str, str], History], ChangePlan]

@@ -30,6 +30,7 @@ from advisor.formats.steps.step import (
     Prose,
     Resource,
     Step,
+    compute_digest,
 )
 from advisor.formats.steps.summary import list_notice_texts
 from advisor.model.design import Design
@@ -65,6 +66,7 @@ def add_steps(export: Export, plan: ChangePlan, history: History) -> Export:
         procedure = replace(procedure, steps=steps)
         pasted = replace(pasted, steps=[step for step in pasted.steps if step is not MARK_CREATION])
         export = replace(export, render_creation=partial(list_pasted_lines, pasted, Phase.CREATION))
+    new_notices = list(_track_new_notices(procedure, history))
     current = [
         Resource(entry.kind, entry.name)
         for entry in history.entries
@@ -73,8 +75,16 @@ def add_steps(export: Export, plan: ChangePlan, history: History) -> Export:
     return replace(
         export,
         change_steps=(*list_notice_texts(pasted), *list_pasted_lines(pasted)),
-        folder_plan=FolderPlan(procedure, plan.lifecycle, current),
+        folder_plan=FolderPlan(procedure, plan.lifecycle, current, new_notices=new_notices),
     )
+
+
+def _track_new_notices(procedure: Procedure, history: History) -> Iterator[str]:
+    for prose, settings in procedure.notices:
+        name = compute_digest(prose.text)
+        if not history.is_as_latest("notice", name, settings):
+            yield prose.text
+        history.track("notice", name, settings)
 
 
 def add_first_steps(export: Export) -> Export:

@@ -14,6 +14,12 @@ from advisor.formats.steps.plugin_lines import convert_lines
 from advisor.formats.steps.step import Consent, Notice, Prose
 
 CHANGE_SCRIPT: Final = "change.sh"
+STEP_SCRIPTS: Final = (
+    CHANGE_SCRIPT,
+    scripts.APPLY_SCRIPT,
+    scripts.DETAILS_FILE,
+    scripts.LIBRARY_FILE,
+)
 _ALIAS: Final = f"""\
 #!/usr/bin/env bash
 # Runs {scripts.APPLY_SCRIPT}, but asks before the first step only if there is a note to read.

@@ -11,6 +11,7 @@ from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.library import BASICS, Library
 from advisor.formats.steps.step import Once, Resource, Step
 from advisor.model.design import Design
+from advisor.model.node_platforms import uses_karpenter
 from advisor.model.vocabulary import PoolKind
 
 NODE_POOL: Final = "NodePool"
@@ -36,9 +37,10 @@ def track_node_pools(files: Mapping[str, str], history: History) -> None:
 def track_designed_node_pools(design: Design, history: History) -> None:
     """Like ``track_node_pools``, for the user's own files, which do not hold the manifests."""
     for pool in design.nodes.pools:
-        if pool.kind in (PoolKind.KARPENTER, PoolKind.AUTO_MODE):
+        is_karpenter = pool.kind is PoolKind.KARPENTER and uses_karpenter(design)
+        if is_karpenter or pool.kind is PoolKind.AUTO_MODE:
             history.track(NODE_POOL, pool.name)
-        if pool.kind is PoolKind.KARPENTER:
+        if is_karpenter:
             history.track(KARPENTER_NODE_CLASS, pool.name)
 
 

@@ -18,6 +18,7 @@ from advisor.model.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.layout import control_plane_zones, zones_in_use
 
+NEW_CLUSTER_HEADING: Final = Heading("New cluster needed")
 CREATE_HEADING: Final = Heading("Create the cluster")
 DETAILS_HEADING: Final = Heading(f"What {APPLY_SCRIPT} does")
 _AUTOMATIC_KINDS: Final = {
@@ -40,8 +41,12 @@ def list_readme_lines(export: Export) -> list[str]:
         )
     else:
         lines += _describe_change(export)
-    subtitle = list(takewhile(lambda line: not isinstance(line, Heading | Command), lines))
-    return [*subtitle, *_describe_cluster(export.design), export.estimate, *lines[len(subtitle) :]]
+    opening = list(takewhile(_precedes_cluster, lines))
+    return [*opening, *_describe_cluster(export.design), export.estimate, *lines[len(opening) :]]
+
+
+def _precedes_cluster(line: str) -> bool:
+    return line == NEW_CLUSTER_HEADING or not isinstance(line, Heading | Command)
 
 
 def _describe_cluster(design: Design | None) -> Iterator[str]:

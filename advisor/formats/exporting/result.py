@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from advisor.formats.steps.lines import Command
 
@@ -13,6 +13,8 @@ if TYPE_CHECKING:
     from advisor.formats.exporting.change_plan import ChangePlanner, FolderPlan
     from advisor.model.design import Design
     from advisor.plan.address_table import AddressTable
+
+CREATE_COMMAND: Final = Command("./apply.sh --create")
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,6 +113,9 @@ class Export:
 
     @property
     def commands(self) -> list[Command]:
-        """The commands to run, in order."""
-        lines = self.render_creation() if self.render_creation else self.header
+        """The commands to run, in order, with those that ``CREATE_COMMAND`` stands for."""
+        lines = list(self.header)
+        if self.render_creation and CREATE_COMMAND in lines:
+            position = lines.index(CREATE_COMMAND)
+            lines[position : position + 1] = self.render_creation()
         return [line for line in lines if isinstance(line, Command)]

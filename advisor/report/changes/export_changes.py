@@ -15,13 +15,13 @@ from advisor.actions.export_history.changes import (
 )
 from advisor.actions.loading.workload_gaps import join_names
 from advisor.formats.exporting.folder import README
-from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT, get_folder_plan
+from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT, STEP_SCRIPTS, get_folder_plan
 from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.formats.steps.command_blocks import format_steps
 from advisor.formats.steps.lines import Command, Detail, Heading
-from advisor.formats.steps.scripts import APPLY_SCRIPT, DETAILS_FILE, LIBRARY_FILE
+from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.formats.steps.summary import list_notice_texts, quote_script_path, summarize_steps
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import UNREAD_SWITCHES, Application, Design, cluster_exists, is_imported
@@ -98,8 +98,7 @@ def describe_changed_files(update: FolderUpdate) -> Iterator[str]:
 
 def _rank_file(name: str) -> tuple[bool, str]:
     """The files that are deployed come before those that only describe them."""
-    scripts = (CHANGE_SCRIPT, APPLY_SCRIPT, DETAILS_FILE, LIBRARY_FILE)
-    return name.endswith((".md", DESIGN_FILE, *scripts)), name
+    return name.endswith((".md", DESIGN_FILE, *STEP_SCRIPTS)), name
 
 
 def list_changed_needs(update: FolderUpdate) -> list[FieldChange]:
@@ -153,7 +152,8 @@ def format_apply_command(export: Export, folder: Path, option: str) -> Command |
 def _describe_script(export: Export, folder: Path) -> list[str]:
     """With receipts, only the cluster knows which steps are pending."""
     if command := format_apply_command(export, folder, "--plan"):
-        return ["List the pending steps. To run them, omit --plan.", command]
+        notices = get_folder_plan(export).new_notices
+        return [*notices, "List the pending steps. To run them, omit --plan.", command]
     procedure = get_folder_plan(export).procedure
     script = quote_script_path(folder / CHANGE_SCRIPT)
     return [*list_notice_texts(procedure), *summarize_steps(procedure, script)]

@@ -3,44 +3,14 @@
 import pytest
 
 from advisor import presets
-from advisor.actions.export.folder import update_export_directory
 from advisor.catalog.snapshot import bundled
 from advisor.formats.exporting.folder import list_files_with_readme
-from advisor.formats.steps.summary import summarize_steps
 from advisor.formats.writing import export
 from advisor.tui.placeholders import list_placeholders
 from tests.support.exported_folders import answer_preset
-from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import get_context
 
 STACK = {"provisioner.tool": "cloudformation", "provisioner.version": None}
-
-
-@pytest.mark.slow
-@named_cases(
-    "change, titles",
-    {
-        "only other files": (
-            {"load_balancing.domain": "other.acme.test"},
-            [
-                "2. Compare stack and template (asks before updating)",
-                "3. Update the add-ons",
-            ],
-        ),
-        "the template": (
-            {"control_plane.logs": ["api"]},
-            ["2. Create and show the change set", "3. Execute the change set (asks you)"],
-        ),
-    },
-)
-def test_the_steps_have_a_change_set_only_if_the_template_changed(tmp_path, change, titles):
-    for changes in (STACK, STACK | change):
-        exported = export("cloudformation", answer_preset("eks-standard", changes), bundled())
-        update = update_export_directory(exported, tmp_path, bundled())
-    steps = summarize_steps(update.export.folder_plan.procedure)
-    assert [step for step in steps if step.startswith(("2.", "3."))] == titles
-    script = (tmp_path / "change.sh").read_text()
-    assert script.index("Review the change set") < script.index("execute-change-set --stack")
 
 
 @pytest.mark.slow(except_first=True)

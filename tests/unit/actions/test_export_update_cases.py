@@ -7,10 +7,7 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import (
-    holds_export,
-    update_export_directory,
-)
+from advisor.actions.export.folder import holds_export, update_export_directory
 from advisor.actions.export.folder_files import _list_added_files
 from advisor.actions.export_history.added_zones import keep_cluster_subnets
 from advisor.actions.export_history.changes import (
@@ -31,7 +28,8 @@ from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.exporting.result import Export
 from advisor.formats.input_files import DESIGN_FILE
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.calls import call_program
+from advisor.formats.steps.step import Procedure, Step
 from advisor.inputs import InputOptions
 from advisor.model import paths
 from advisor.model.declarations import Declarations, DeclaredAccessEntry
@@ -144,7 +142,7 @@ def test_each_write_knows_the_one_before(tmp_path):
     assert changed.effects.replaced_groups == ("workers",)
     assert changed.changes_cluster
     assert changed.export.change_warnings
-    assert {"change.sh", "eks-standard.yaml"} <= set(changed.regenerated)
+    assert {"apply.sh", "eks-standard.yaml"} <= set(changed.regenerated)
     assert DESIGN_FILE not in changed.regenerated
     assert not changed.written.copied
 
@@ -189,8 +187,10 @@ def test_the_creators_entry_joins_the_listed_ones():
 
 
 def test_a_script_shows_its_notes_and_checks_its_files():
-    text = ScriptSource("shop", [Command("tool run")], {"a.yaml": "a"}, ["A note."]).render("cd b")
-    order = [text.rindex(part) for part in ("A note.", "cd b", "check_file a.yaml", "tool run")]
+    procedure = Procedure([Step("Run", [call_program("tool", "run")])])
+    source = ScriptSource("shop", procedure, {"a.yaml": "a"}, ["A note."])
+    text = source.render(call_program("cd", "b"))
+    order = [text.rindex(part) for part in ("tool run", "A note.", "cd b", "check_file a.yaml")]
     assert order == sorted(order)
 
 

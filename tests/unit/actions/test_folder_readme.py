@@ -67,7 +67,7 @@ def test_a_first_standby_is_created_by_a_step_and_has_no_old_health_checks(tmp_p
 
     update(dns)
     added = update(standby)
-    _, command, region = list_apply_steps(added)
+    *_, command, region = list_apply_steps(added)
     assert command == "./apply.sh --plan"
     assert "creates the cluster in us-west-2" in region
     assert "once standby-" in (tmp_path / "apply.sh").read_text()

@@ -69,8 +69,9 @@ def test_a_merged_file_is_replaced_only_without_manual_edits(found, expected):
         pytest.param(OURS + "d: 1\n", Replace.IF_UNEDITED, id="a new line"),
     ],
 )
-def test_both_sides_can_add_the_same_line_to_the_change_script(found, expected):
-    file = OutputFile("regions/eu-west-1/change.sh", NEW.encode())
+@pytest.mark.parametrize("script", ["change.sh", "apply.sh", "apply/steps.sh"])
+def test_both_sides_can_add_the_same_line_to_the_change_script(script, found, expected):
+    file = OutputFile(f"regions/eu-west-1/{script}", NEW.encode())
     assert choose_replacement(file, found.encode(), [OURS, THEIRS]) is expected
 
 

@@ -36,6 +36,7 @@ from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.folder import list_files_with_readme, list_manual_steps
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.script_setup import check_account
+from advisor.formats.steps.step import Phase, Procedure, list_calls
 from advisor.formats.terraform.hcl.writer import render_file, resource_block
 from advisor.formats.terraform.writing.account import add_account_settings, build_tag_locals
 from advisor.formats.writing import Export, export
@@ -157,8 +158,8 @@ def test_an_unknown_boundary_is_named_until_the_design_has_one(boundary):
 def test_each_stack_is_deployed_with_the_tags(case, target):
     exported = export_case(case, target)
     plan = exported.plan_change(get_own_files(exported), History(()))
-    commands = [*exported.commands, *plan.apply]
-    deployments = [each for each in commands if "aws cloudformation deploy " in each]
+    commands = [call.format() for call in list_calls([*plan.apply, *plan.clean_up])]
+    deployments = [each for each in commands if "--template-file " in each]
     assert all(" --tags cost-center=007 " in each for each in deployments)
     assert deployments or target != "cloudformation"
     creations = [
@@ -365,7 +366,16 @@ def test_the_readme_names_what_stays_untagged(target, preset, changes, named, no
 def test_a_design_without_the_settings_has_no_trace_of_them():
     exported = export("eksctl", answer_preset("eks-auto", {"storage.efs": True}), bundled())
     text = "\n".join(file.text for file in list_files_with_readme(exported))
-    traces = ("TAG_", "require_account", "tag_bucket", "oundary", "custom-tags", "--tags cost")
+    assert "TAG_LIST=()\n" in text  # apply.sh can tag the mark of a creation
+    traces = (
+        "TAG_PAIRS",
+        "TAG_MAP",
+        "require_account",
+        "tag_bucket",
+        "oundary",
+        "custom-tags",
+        "--tags cost",
+    )
     assert [trace for trace in traces if trace in text] == []
     states = {each.state for each in exported.coverage if each.path.startswith("account.")}
     assert states == {State.INFORMS_ONLY}
@@ -451,8 +461,9 @@ def plan_after(target: str, *designs: Any) -> Any:
 def test_eksctl_replaces_the_node_groups_for_new_tags_and_names_what_keeps_the_old(old, new):
     designs = (answer_preset("eks-standard", {"account.tags": tags}) for tags in (old, new))
     plan = plan_after("eksctl", *designs)
-    notes, is_changed = " ".join(plan.notes), old != new
-    assert any("eksctl create nodegroup" in step for step in plan.apply) == is_changed
+    steps = Procedure(plan.apply).select_steps(Phase.CHANGE)
+    notes, is_changed = " ".join(note.prose.text for note in plan.notes), old != new
+    assert any("eksctl create nodegroup" in step.command for step in steps) == is_changed
     assert ("eksctl tags only" in notes) == ("persistent volumes" in notes) == is_changed
     assert "boundary" not in notes
 
@@ -473,7 +484,7 @@ def test_a_change_replaces_the_running_nodes_of_built_in_node_pools(preset, new,
 @pytest.mark.slow
 def test_cloudformation_updates_the_tags_of_a_node_group_before_its_launch_template():
     plan = plan_after("cloudformation", answer_preset("eks-standard"), add_account("eks-standard"))
-    assert any(step.startswith("hold_version ") for step in plan.apply)
+    assert any("hold_version" in call.format() for call in list_calls(plan.apply))
 
 
 def test_unquoted_values_of_a_design_file_keep_their_text():

@@ -27,6 +27,8 @@ from advisor.formats.importer import import_file
 from advisor.formats.importing.account import FoundTag, record_tags
 from advisor.formats.input_files import InputFile
 from advisor.formats.reader_context import DesignRecorder
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.step import Procedure
 from advisor.formats.terraform.editing.patch import patch_files
 from advisor.formats.writing import export
 from advisor.formats.yaml.splice import NotMergedError
@@ -430,7 +432,9 @@ def test_a_tag_that_the_user_removed_does_not_come_back():
 def test_a_change_does_not_replace_the_tags_of_an_imported_stack(text, has_tags):
     exported = export("cloudformation", import_text(text), bundled())
     plan = exported.plan_change(get_own_files(exported), History())
-    assert ("--tags cost-center=4711" in " ".join(plan.apply)) == has_tags
+    assert (
+        "--tags cost-center=4711" in " ".join(list_pasted_lines(Procedure(plan.apply)))
+    ) == has_tags
 
 
 @pytest.mark.slow(except_first=True)

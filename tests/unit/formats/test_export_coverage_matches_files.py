@@ -180,7 +180,7 @@ def untruths(target: str, design: Design, varied: list[Field]) -> Iterator[str]:
             for place in {old.target_path, new.target_path}:
                 if missing := names_missing(place, text + other):
                     yield f"{path} is said to stand at {place}, but there is no {missing[0]}"
-        elif after.header == before.header:
+        elif after.header == before.header and after.commands == before.commands:
             newly = states == {State.EXPRESSED, State.INFORMS_ONLY} and not path.endswith(IMPLIED)
             if newly or states == {State.EXPRESSED}:
                 yield f"{path} is expressed, but {value} changes nothing"

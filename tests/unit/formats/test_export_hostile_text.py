@@ -20,10 +20,11 @@ from yaml import CSafeLoader
 from advisor.catalog.snapshot import bundled
 from advisor.errors import AdvisorError
 from advisor.formats.coverage import fields
-from advisor.formats.exporting.change_steps import add_steps, get_own_files
+from advisor.formats.exporting.change_steps import add_first_steps, add_steps, get_own_files
 from advisor.formats.exporting.comments import collapse_to_one_line
 from advisor.formats.exporting.folder import README, list_files_with_readme
 from advisor.formats.exporting.history import History
+from advisor.formats.exporting.readme_sections import list_readme_lines
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.writing import Command, Export, export
@@ -93,7 +94,9 @@ def commands(found: Export) -> list[str]:
     change = add_steps(
         found, found.plan_change(get_own_files(found), history), history
     ).change_steps
-    return [line for line in (*found.header, *change, *found.teardown) if isinstance(line, Command)]
+    return [
+        line for line in (*found.commands, *change, *found.teardown) if isinstance(line, Command)
+    ]
 
 
 def runs_nothing_of_it(found: Export) -> None:
@@ -114,7 +117,7 @@ def files_stay_whole(found: Export) -> None:
             script = re.sub(r"(?ms)<<'OBJECTS'$.*?^OBJECTS$", "", file.text)
             assert not any(RUN in live(line) for line in script.splitlines())
     fences = [token.content for token in PAGE.parse(_readme(found)) if token.type == "fence"]
-    lines = (*found.header, Command("./change.sh"), *found.teardown)
+    lines = (*list_readme_lines(add_first_steps(found)), *found.teardown)
     pasted = format_block(line for line in lines if isinstance(line, Command))
     assert " &&\n".join(map(str.rstrip, fences)).splitlines() == pasted
 

@@ -50,7 +50,7 @@ def test_the_readme_names_every_image_that_the_smoke_test_needs_in_the_mirror(ta
     images = list(dict.fromkeys(images))
     readme = list_files_with_readme(exported)[-1].text
     assert len(images) == 2
-    assert f"First copy {images[0]} and {images[1]} to your mirror." in readme
+    assert f"For the smoke test, copy {images[0]} and {images[1]} to your mirror." in readme
 
 
 def test_the_command_that_lists_images_to_mirror_finds_the_prometheus_config_reloader() -> None:

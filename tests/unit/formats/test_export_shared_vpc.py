@@ -84,7 +84,7 @@ def test_existing_endpoints_are_neither_created_nor_priced(target, exist):
     exported = export(target, design, bundled())
     text = "".join(list_texts(exported).values())
     assert bool(re.search('::VPCEndpoint|"aws_vpc_endpoint"|additionalEndpoint', text)) != exist
-    assert ("Step 2 adds these endpoints" in " ".join(exported.header)) != exist
+    assert ("The creation adds these endpoints" in " ".join(exported.header)) != exist
     assert ("skipEndpointCreation: true" in text) == (exist and target == "eksctl")
     assert (ResourceKind.VPC_ENDPOINT in list_planned_kinds(design)) != exist
 

@@ -14,7 +14,7 @@ from advisor.catalog import bundled
 from advisor.changes.transition import Transition
 from advisor.errors import ExportError
 from advisor.formats.coverage import State
-from advisor.formats.exporting.change_steps import get_own_files
+from advisor.formats.exporting.change_steps import add_first_steps, get_own_files
 from advisor.formats.exporting.history import History
 from advisor.formats.importer import import_file
 from advisor.formats.steps.blocks import list_pasted_lines
@@ -136,8 +136,9 @@ def test_vpc_endpoints_admit_the_pods(case, cidrs):
 def test_additions_to_an_existing_vpc_are_a_separate_step(target):
     exported = export_case("additions", target)
     assert not re.search(r'AWS::EC2::Subnet\b|resource "aws_subnet"', exported.text)
-    steps = [line for line in exported.header if line.startswith("Step ")]
-    assert steps[2:4] == ["Step 1b: Add the pod subnets to the VPC", "Step 2: Create the cluster"]
+    steps = add_first_steps(exported).folder_plan.procedure.select_steps(Phase.CREATION)
+    titles = [step.title for step in steps if step.title]
+    assert titles[:2] == ["Check and prepare the account", "Add the pod subnets to the VPC"]
     additions = list_texts(exported)["network/main.tf" if target == "terraform" else STACK]
     assert re.findall(r"rtb-\w+", additions) == ["rtb-0c0", "rtb-0c1", "rtb-0c2"]
     assert "network" in [line for line in exported.teardown if line.startswith(("aws", "tofu"))][-1]

@@ -401,10 +401,12 @@ def test_the_teardown_lifts_the_protection_of_an_earlier_export():
 def test_a_change_detaches_the_web_acl_before_it_deletes_it_and_keeps_the_logs():
     changed = export_change(EKS_LOGS | PROTECTIONS, EKS_LOGS)
     commands = "\n".join(step for step in changed.change_steps if isinstance(step, Command))
-    assert re.findall(r"install\.sh|disassociate-web-acl|delete-stack .*", commands) == [
+    assert re.findall(
+        r"install\.sh|detach_web_acl shop\S+|delete_stack --stack-name \S+", commands
+    ) == [
         "install.sh",
-        "disassociate-web-acl",
-        "delete-stack --region eu-central-1 --stack-name shop-web-acl",
+        "detach_web_acl shop-web-acl",
+        "delete_stack --stack-name shop-web-acl",
     ]
     kept = " ".join(changed.teardown)
     assert re.findall(r"stack (\S+)\. It holds", kept) == ["shop-log-key", "shop-access-logs"]

@@ -18,11 +18,11 @@ from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.standbys import create_standbys
 from advisor.formats.steps.blocks import list_definitions
 from advisor.formats.steps.calls import call_program
-from advisor.formats.steps.step import Phase, Procedure, Step
+from advisor.formats.steps.step import Notice, Phase, Procedure, Prose, Step
 from advisor.formats.writing import export
-from tests.support.eksctl_changes import KARPENTER
 from tests.support.tables import EKSCTL, build_design, named_cases, workers
 
+KARPENTER = workers(kind="karpenter") | {"autoscaling.engine": "karpenter"}
 APPLY, CLEAN_UP = (Step(name, [call_program(name)]) for name in ("apply", "clean-up"))
 CONFIRM_DRAIN = 'test "${OLD_NODES_DRAINED-}" = yes'
 STANDBY = {"regions.mode": "warm-standby", "regions.additional": ["us-west-2"]}
@@ -168,3 +168,12 @@ def test_the_script_of_a_standby_creates_or_resumes(tmp_path, lookup, variables,
     done = run_call(step.calls[0], kubectl, tmp_path, **variables)
     assert (re.findall("ran (.*)", done.stdout), done.returncode) == (arguments, code)
     assert ("use-context primary" in done.stderr) == bool(arguments)
+
+
+def test_only_the_first_export_with_a_notice_prints_it():
+    entries, printed = None, []
+    for settings in (1, 1, 2):
+        history, plan = History(entries), ChangePlan([], notes=[Notice(Prose("Read."), settings)])
+        printed.append(add_steps(Export("kops", "", ()), plan, history).folder_plan.new_notices)
+        entries = history.entries
+    assert printed == [["Read."], [], ["Read."]]
