@@ -1,17 +1,20 @@
 """In a plain interactive shell, a printed block changes nothing after one of its calls fails.
 
-Neither does a script that replaces such blocks, and each passes shellcheck.
+Neither does a script that replaces such blocks, and each passes shellcheck. The ordinary runs of
+apply.sh are in tests/contract/test_apply_script.py.
 """
 
 import re
+from itertools import accumulate
 from pathlib import Path
 
 import pytest
 
 from advisor.actions.export.folder import update_export_directory
+from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
-from advisor.formats.exporting.steps import UNTITLED
 from advisor.formats.steps.command_blocks import format_steps
+from advisor.formats.steps.scripts import render_single_script
 from advisor.formats.terraform.takeover.instructions import build_header
 from advisor.formats.writing import export
 from advisor.model.document import write_design
@@ -73,7 +76,6 @@ def find_faults(blocks, *, is_missing=False, shells=("bash", "zsh")):
 
 
 def find_script_faults(scripts, *, is_missing=False):
-    assert not [script for script in scripts if UNTITLED.title in script]
     faults = find_faults(scripts, is_missing=is_missing, shells=[SCRIPT])
     return faults + shellcheck(scripts, Path.cwd())
 
@@ -141,24 +143,35 @@ def test_a_hidden_failure_is_found(run, block):
         ("ha-kops", "kops", {"network.nat.mode": "none", "network.endpoints": ["s3", "ec2"]}),
     ],
 )
-def test_creation_changes_and_teardown(run, preset, tool, changes):
-    design = build_design(preset, tool, changes | {"security.secrets_encryption": False})
-    blocks, scripts = [], []
-    for edit in ({}, *EDITS):
-        design = replace(design, edit)
-        update = update_export_directory(export(tool, design, bundled()), Path("out"), bundled())
-        assert not find_misnamed_steps(update.export.folder_plan.procedure)
-        scripts.append(Path("out/change.sh").read_text())
-        readme = Path("out/README.md").read_text()
-        assert "## Change the cluster" in readme
-        blocks += read_blocks(readme) if edit else ()
-    blocks = list(dict.fromkeys(blocks))
+def test_creation_and_teardown(run, preset, tool, changes):
+    design = build_design(preset, tool, {"network.endpoints": ["dynamodb"]} | changes)
+    update_export_directory(export(tool, design, bundled()), Path("out"), bundled())
+    readme = Path("out/README.md").read_text()
+    assert "## Change the cluster" in readme
+    blocks = read_blocks(readme)
     assert not find_faults(blocks, is_missing=True)
     with_lookups = [b for b in blocks if "delete-vpc-endpoints" in b]
     assert not with_lookups or not find_faults(with_lookups)
-    assert not find_script_faults(scripts, is_missing=True)
-    with_lookups = [s for s in scripts if "delete-vpc-endpoints" in s]
-    assert not with_lookups or not find_script_faults(with_lookups)
+
+
+def render_change(tool, designs):
+    """Return the steps of the last export as one script, since these stand-ins keep no receipts."""
+    record = None
+    for design in designs:
+        exported = export(tool, design, bundled())
+        update = plan_export_update(exported, record, bundled(), is_first=record is None)
+        record, procedure = update.record, update.export.folder_plan.procedure
+    assert not find_misnamed_steps(procedure)
+    return render_single_script(procedure)
+
+
+@pytest.mark.sample(cluster=[CLUSTERS[0], CLUSTERS[3], *CLUSTERS[5:]])
+@pytest.mark.parametrize("cluster", CLUSTERS, ids="-".join)
+def test_changes(run, cluster):
+    first = build_design(*cluster, {"security.secrets_encryption": False})
+    script = render_change(cluster[1], accumulate(EDITS, replace, initial=first))
+    assert not find_script_faults([script], is_missing=True)
+    assert "delete-vpc-endpoints" not in script or not find_faults([script], shells=[SCRIPT])
 
 
 @pytest.mark.parametrize(("preset", "tool"), CLUSTERS[:5])
@@ -207,11 +220,8 @@ def test_upgrade(run, preset, tool, source):
     ],
 )
 def test_changes_in_several_stages(run, tool, old, new):
-    for changes in (old, new):
-        design = build_design("eks-standard", tool, changes)
-        update = update_export_directory(export(tool, design, bundled()), Path("out"), bundled())
-    assert not find_misnamed_steps(update.export.folder_plan.procedure)
-    assert not find_script_faults([Path("out/change.sh").read_text()], is_missing=True)
+    script = render_change(tool, (build_design("eks-standard", tool, each) for each in (old, new)))
+    assert not find_script_faults([script], is_missing=True)
 
 
 def test_upgrade_of_a_live_cluster(run, monkeypatch):

@@ -7,12 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from advisor.formats.exporting.step_script import (
-    CHOOSE_TERRAFORM_PROGRAM,
-    ENTER_OWN_FOLDER,
-    render_step_script,
-)
-from advisor.formats.steps.lines import Command
+from advisor.formats.exporting.script_setup import ENTER_OWN_FOLDER
+from advisor.formats.steps.calls import Expansion, call_function, call_program
+from advisor.formats.steps.scripts import render_single_script
+from advisor.formats.steps.step import Procedure, Step
+from advisor.formats.terraform.planner.plans import TERRAFORM
 from advisor.model.document import write_design
 from advisor.store.files import get_data_folder
 from tests.support.existing_clusters import EKSCTL
@@ -24,8 +23,7 @@ pytestmark = pytest.mark.slow
 AL2 = EKSCTL.replace("Linux2023", "Linux2").replace("1.34", "1.32")
 LIST = (
     "4. Create node group web-al2023\n     eksctl create nodegroup --include web-al2023 ...\n"
-    "5. Wait for Ready nodes that can take the pods\n"
-    "6. Drain and delete node group web\n     eksctl delete nodegroup --name web ...\n"
+    "5. Drain and delete node group web\n     eksctl delete nodegroup --name web ...\n"
 )
 
 
@@ -54,7 +52,9 @@ def test_fix_lists_the_steps_and_saves_their_script(run):
     (script,) = find_scripts(done.err)
     assert (script.parent, script.name[:5]) == (get_data_folder() / "scripts", "shop-")
     assert any("awk" in command for command in json.loads(done.out)["commands"])
-    assert LIST in subprocess.check_output([script, "--list"], text=True)
+    assert "\n".join(LIST.splitlines()[::2]) in subprocess.check_output(
+        [script, "--list"], text=True
+    )
     assert find_scripts(run("fix", "shop.yaml").err) == [script]
 
 
@@ -96,12 +96,12 @@ def test_without_a_writable_data_folder_the_commands_are_printed(run, monkeypatc
 
 
 def test_a_second_export_names_the_script_of_its_folder(run):
-    assert not find_scripts(export_to(run, "out", {}))
-    script, changes = Path("out/change.sh"), {"nodes.pools[workers].root.size_gib": 120}
+    assert "apply.sh --create" in export_to(run, "out", {})
+    script, changes = Path("out/apply/steps.sh"), {"nodes.pools[workers].root.size_gib": 120}
     said = export_to(run, "out", changes)
-    assert "\n\n  ./out/change.sh" in said
+    assert "./out/apply.sh" in said
     assert "awk" not in said + Path("out/README.md").read_text().partition("## Change")[2]
-    assert os.access(script, os.X_OK)
+    assert all(os.access(f"out/{name}.sh", os.X_OK) for name in ("apply", "change"))
     text = script.read_text()
     assert "eksctl delete nodegroup" in text
     assert str(Path.cwd()) not in text
@@ -124,7 +124,8 @@ def test_the_script_of_an_export_that_needs_a_new_cluster_only_fails(run, failin
 def test_an_upgrade_step_gets_a_script_that_finds_its_edit(run, failing_tools):
     Path("shop.yaml").write_text(EKSCTL)
     said = run("upgrade", "shop.yaml", "--step", "1", "--in-place").err
-    assert "2. Upgrade the control plane (asks you)\n     eksctl upgrade cluster --approve" in said
+    assert "1. Preview the upgrade (asks you)\n" in said
+    assert "2. Upgrade the control plane\n     eksctl upgrade cluster --approve" in said
     (script,) = find_scripts(said)
     assert "called eksctl" in run_script(script, env=failing_tools).stdout
     Path("shop.yaml").write_text(EKSCTL)
@@ -150,9 +151,9 @@ def test_the_script_of_a_switch_to_auto_mode_repeats_the_losses_and_checks_first
     assert "Check that" in " ".join(done.stdout.split())
     assert "Stopped at the start" in done.stderr
     assert "called" not in done.stdout
-    before_deletion = script.read_text().rpartition("eksctl delete nodegroup")[0]
-    assert "get persistentvolumes" in before_deletion
-    assert "nodepools.karpenter.sh" in before_deletion
+    before_deletion = done.stdout.partition("Drain and delete node group")[0]
+    assert "Check that the volumes are migrated" in before_deletion
+    assert "Wait for the NodePools" in before_deletion
 
 
 @pytest.mark.parametrize(
@@ -172,9 +173,10 @@ def test_a_terraform_folder_uses_the_program_that_manages_its_state(
         (tmp_path / name).write_text(f'#!/bin/sh\necho "called {name} with $TF_VAR_a"\n')
         (tmp_path / name).chmod(0o700)
     (tmp_path / ".terraform.lock.hcl").write_text(lock)
-    preparation = [ENTER_OWN_FOLDER, CHOOSE_TERRAFORM_PROGRAM]
+    preparation = [ENTER_OWN_FOLDER, call_function(TERRAFORM, "choose_terraform_program")]
+    plan = Step("Plan", [call_program(Expansion("TF_VAR_a=1"), "tofu", "plan")])
     script = tmp_path / "change.sh"
-    script.write_text(render_step_script([Command("TF_VAR_a=1 tofu plan")], preparation))
+    script.write_text(render_single_script(Procedure([plan]), preparation))
     script.chmod(0o700)
     done = run_script(script, env={"PATH": f"{tmp_path}:/usr/bin:/bin", "TF_PROGRAM": chosen})
     assert f"called {used} with 1" in done.stdout if used else "tofu is not" in done.stderr

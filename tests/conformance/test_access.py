@@ -9,12 +9,19 @@ from typing import Any
 
 import pytest
 import yaml
+from botocore import xform_name
+from botocore.exceptions import ClientError
 
 from advisor.catalog import bundled
+from advisor.formats.aws.steps.cluster import build_variables
 from advisor.formats.bundle.addon_files import SMOKE_OBJECTS
+from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History
 from advisor.formats.kops.role_mappings import build_identity_mappings
-from advisor.formats.terraform.writing.access import keep_other_groups, plan_access_update
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Procedure
+from advisor.formats.terraform.planner.steps import ModuleState, plan_steps
 from advisor.formats.writing import export
 from advisor.model.design import Design
 from tests.conformance.sample_sizes import FULL
@@ -35,12 +42,12 @@ from tests.support.fake_tools.call import ToolError
 from tests.support.fake_tools.toolbox import Toolbox
 from tests.support.mock_aws import connect_to_mock
 from tests.support.opentofu import OpenTofu, run_opentofu
+from tests.support.pasting import join_block
 from tests.support.script_cluster.cluster import ScriptCluster
 
 pytestmark = pytest.mark.conformance
 
 REGION = "eu-central-1"
-OTHERS = "other_kubernetes_groups"
 PIPELINE = f"arn:aws:iam::{ACCOUNT}:role/pipeline"
 
 
@@ -190,10 +197,10 @@ class Root:
         self.tofu, self._folder, self._history = tofu, folder / "root", History()
         self._toolbox = Toolbox(folder / "bin")
         self._toolbox.tools |= {"aws": self._run_aws, "tofu": self._run_tofu}
-        self._caller = ""
+        self._caller, self._variables = "", ()
 
     def apply(self, caller: str, roles: Any, *variables: str) -> Any:
-        """Run the steps of change.sh that concern access."""
+        """Run the steps that apply the module."""
         design = build_design("terraform", roles)
         self._write_access_blocks(design)
         with connect_to_mock("sts", self.tofu.aws_url, REGION) as sts:
@@ -203,14 +210,11 @@ class Root:
             self._create_cluster(keys)
         self._caller = session["AssumedRoleUser"]["Arn"]
         self.tofu.sign_in(*keys)
-        update = plan_access_update(design, "plan", self._history)
-        self._history = History(self._history.entries)
-        plan = f"tofu plan -out=plan {' '.join(variables)}{update.plan_options}"
-        # The toolbox passes no environment on.
-        plan += f' ${{TF_VAR_{OTHERS}:+"-var={OTHERS}=$TF_VAR_{OTHERS}"}}'
-        lines = ["tofu init", *keep_other_groups(design), *update.before_plan, plan]
-        lines += [*update.before_apply, "tofu apply plan"]
-        script = "\n".join(f"{{ {line}; }} || exit 1" for line in lines)
+        state = ModuleState(ExportDraft(design, bundled()), REGION, replaces_nodes=False)
+        steps = plan_steps(state, self._history).update
+        self._history, self._variables = History(self._history.entries), variables
+        lines = list_pasted_lines(Procedure(steps, variables=build_variables(design)))
+        script = join_block(["tofu init", *(line for line in lines if isinstance(line, Command))])
         return self._toolbox.run(["bash", "-c", script], self._folder, {}, "")
 
     def _write_access_blocks(self, design: Any) -> None:
@@ -258,16 +262,29 @@ class Root:
     def _run_aws(self, call: Any) -> str:
         if call.arguments[0] == "sts":
             return f"{self._caller}\n"
-        if call.arguments[1] == "describe-access-entry":
-            command = parse_command(call.arguments)
-            entry = self.describe_entry(command.get("principal-arn"))
-            return format_response(command, {"accessEntry": entry})
-        assert call.arguments[1] == "list-access-entries"
-        return "\t".join(self.list_entries()) + "\n"
+        command = parse_command(call.arguments)
+        names = {xform_name(name, "-"): name for name in command.operation.input_shape.members}
+        request = json.loads(command.get("cli-input-json", "{}"))
+        request |= {names[key]: command.get(key) for key in command.options if key in names}
+        if scope := request.get("accessScope"):
+            kind, _, listed = scope.removeprefix("type=").partition(",namespaces=")
+            request["accessScope"] = {
+                "type": kind,
+                "namespaces": listed.split(",") if listed else [],
+            }
+        with connect_to_mock("eks", self.tofu.aws_url, REGION) as eks:
+            try:
+                response = getattr(eks, xform_name(command.operation.name))(**request)
+            except ClientError as error:
+                raise ToolError(str(error), 254) from None
+        return format_response(command, json.loads(json.dumps(response, default=str)))
 
     def _run_tofu(self, call: Any) -> str:
         length = 2 if call.arguments[0] == "state" else 1
         command, arguments = " ".join(call.arguments[:length]), call.arguments[length:]
+        if command == "plan":
+            passed = (f"{name.removeprefix('TF_VAR_')}={v}" for name, v in call.environment.items())
+            arguments += [f"-var={each}" for each in (*passed, *self._variables)]
         done = self.tofu.run(self._folder, command, *arguments, check=False)
         if done.returncode:
             raise ToolError(done.stderr, done.returncode)
@@ -311,7 +328,7 @@ def test_terraform_deploys_and_changes_with_a_listed_creator(tmp_path: Path) -> 
 @pytest.mark.needs("tofu")
 @pytest.mark.skipif(not FULL, reason="only in `make conformance-full`")
 def test_terraform_adds_roles_to_a_running_cluster(tmp_path: Path) -> None:
-    variable = f"-var 'admin_role_arns={json.dumps([ADMINS])}'"
+    variable = f"admin_role_arns={json.dumps([ADMINS])}"
     with run_opentofu() as tofu:
         root = Root(tofu, tmp_path)
         expect_success(root.apply(AUDITORS, [], variable))

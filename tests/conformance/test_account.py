@@ -8,10 +8,12 @@ import subprocess
 import pytest
 
 from advisor.actions.export.folder import write_export_directory
+from advisor.actions.step_scripts import ScriptSource
 from advisor.catalog import bundled
-from advisor.formats.exporting.step_script import check_account, render_step_script
 from advisor.formats.importer import import_file
-from advisor.formats.writing import Command, export
+from advisor.formats.steps.calls import call_program
+from advisor.formats.steps.step import Procedure, Step
+from advisor.formats.writing import export
 from advisor.model import paths
 from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
@@ -103,10 +105,11 @@ def test_opentofu_stops_in_another_account(tmp_path):
 def test_every_script_stops_in_another_account_before_it_changes_anything(tmp_path):
     design = add_account("eks-auto", {"account.id": OTHER_ACCOUNT})
     folder = ExportedFolder(tmp_path, "cloudformation", design)
-    script = render_step_script([Command("aws s3 mb s3://a")], check_account(design))
+    step = Step("Create", [call_program("aws", "s3", "mb", "s3://a")])
+    script = ScriptSource(design.name, Procedure([step]), {}, design=design).render()
     (folder.path / "edit.sh").write_text(script)
     (folder.path / "edit.sh").chmod(0o700)
-    for name in (*SCRIPTS, "edit.sh"):
+    for name in (*SCRIPTS, "apply.sh", "change.sh", "edit.sh"):
         run = folder.run(name, EXPECTED_ACCOUNT_ID=ACCOUNT_ID)
         assert run.code == 1, name
         assert f"uses account {ACCOUNT_ID}, but account.id is {OTHER_ACCOUNT}." in run.output

@@ -25,7 +25,7 @@ from tests.support.exported_folders import (
 )
 from tests.support.fake_tools.call import Call, ToolError
 from tests.support.oracles import cfn_lint
-from tests.support.pasting import read_blocks
+from tests.support.pasting import join_block, read_blocks
 from tests.support.programs import require_program
 
 pytestmark = pytest.mark.conformance
@@ -82,11 +82,12 @@ def test_scripts_run_in_the_order_of_the_readme(tmp_path: Path, name: str, targe
     readme = (folder.path / "README.md").read_text()
     scripts = re.findall(r"(?:^|&& )\./(\S+\.sh)", "\n".join(read_blocks(readme)), re.MULTILINE)
     install = ["preflight.sh", "prepare.sh", INSTALL, "smoke.sh"]
-    assert scripts == [*install, "change.sh", "teardown.sh"]
-    change = (folder.path / "change.sh").read_text()
-    assert [
-        each for each in re.findall(r"(?m)^\./(\S+) \|\| stop", change) if each in install
-    ] == install
+    if target in ("capa", "kubeadm"):
+        assert scripts == [*install, "change.sh", "teardown.sh"]
+    else:
+        assert [*dict.fromkeys(scripts)] == ["apply.sh", "teardown.sh"]
+    listed = folder.run("change.sh", "--list").output
+    assert re.search(r"prepare the account\n.* the add-ons.* Test the cluster\n", listed, re.DOTALL)
     for script in (*install, "teardown.sh"):
         run = folder.run(script, typed=f"{name}\n")
         assert run.code == 0, (script, run.output)
@@ -304,8 +305,10 @@ def test_preflight_warns_about_kubectl_skew(folder: ExportedFolder, version, war
 
 
 def test_the_karpenter_upgrade_applies_only_crds(folder: ExportedFolder, tmp_path: Path) -> None:
-    command = EksCommands("shop", " --region eu-west-1").upgrade_karpenter("1.9.0", with_chart=True)
-    run = folder.run_shell(command.line, TMPDIR=str(tmp_path))
+    step = EksCommands("shop", ("--region", "eu-west-1")).upgrade_karpenter(
+        "1.9.0", with_chart=True
+    )
+    run = folder.run_shell(join_block(call.format() for call in step.calls), TMPDIR=str(tmp_path))
     assert run.code == 0, run.output
     assert [crd["kind"] for crd in folder.toolbox.kubectl.objects] == ["CustomResourceDefinition"]
 

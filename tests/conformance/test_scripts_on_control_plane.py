@@ -48,10 +48,10 @@ def test_the_recommended_folder_is_small(tmp_path: Path, tool: str | None, targe
     write_export_directory(exported, tmp_path)
     files = {path: path.read_text() for path in tmp_path.rglob("*") if path.is_file()}
     bash = "".join(text for path, text in files.items() if path.suffix == ".sh")
-    assert len(files) <= 20
+    assert len(files) <= 24
     short = {path.name for path, text in files.items() if text.count("\n") <= 10}
     # Without system nodes to select, this chart needs only seven values.
-    assert short <= {"aws-load-balancer-controller.yaml"}
+    assert short <= {"aws-load-balancer-controller.yaml", "change.sh", ".gitattributes"}
     code = re.sub(r"(?m)^ *#.*", "", bash)
     functions = re.findall(r"(?m)^(\w+)\(\)", code)
     assert [name for name in functions if not re.search(rf"\b{name}\b(?!\(\))", code)] == []

@@ -1,5 +1,6 @@
 """An edit of the user's files gets commands with their names, and a preview stands alone."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ from advisor.formats.steps.lines import Command
 from advisor.report.upgrade.steps import describe_step_prerequisites
 from tests.support.access_designs import DEVELOPERS
 from tests.support.exported_folders import answer_preset
+from tests.support.step_scripts import list_change_lines
 from tests.support.tool_models.bash import run_in_shell
 from tests.unit.formats.access.test_reading_and_edits import SOURCES, entry, policy
 
@@ -62,7 +64,9 @@ def list_blocks(name, text, old, new):
     files = ClusterFiles.from_cluster(load(name, text))
     rollout = plan_rollout(verify_texts(files, {name: text.replace(old, new)}))
     assert not rollout.obstacle
-    lines = (step if isinstance(step, Command) else "\0" for step in rollout.steps)
+    lines = (
+        step if isinstance(step, Command) else "\0" for step in list_change_lines(rollout.procedure)
+    )
     return "\n".join(lines).split("\0"), rollout.commands
 
 
@@ -90,7 +94,7 @@ def list_blocks(name, text, old, new):
             'MaxSize: "6"',
             'MaxSize: "9"',
             "--template-file 'my file.yaml'",
-            "execute-change-set",
+            "execute_change_set",
         ),
     ],
 )
@@ -103,15 +107,16 @@ def test_edit_is_applied_in_separate_blocks(target, old, new, first, then):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("target", "update"), [("eksctl", "update-access-entry"), ("cloudformation", "execute-change")]
+    ("target", "update"), [("eksctl", "set_access_groups"), ("cloudformation", "execute_change")]
 )
 def test_a_changed_role_gets_its_namespace_and_binding_in_the_edited_cluster(target, update):
     text = SOURCES[target](entry(DEVELOPERS, policy("Edit", "shop")))
-    _, commands = list_blocks("cluster.yaml", text, "- shop", "- billing")
-    parts = (update, "update-kubeconfig", "get namespace billing", '"k8s-advisor:edit:billing"}]')
-    positions = [next(n for n, c in enumerate(commands) if part in c) for part in parts]
+    blocks, commands = list_blocks("cluster.yaml", text, "- shop", "- billing")
+    calls = "".join(blocks)
+    parts = (update, "use_own_kubeconfig", "namespace billing", '"k8s-advisor:edit:billing"}]')
+    positions = [calls.index(part) for part in parts]
     assert positions == sorted(positions)
-    assert all("kubectl --kubeconfig" in each for each in commands if "kubectl" in each)
+    assert re.findall(r"\bkubectl \S+", "\n".join(commands)) == ['kubectl "${KUBE[@]:?}"']
     # The file does not say which level the cluster enforces.
     assert "pod-security" not in "".join(commands)
 

@@ -5,26 +5,29 @@ import subprocess
 import pytest
 
 from advisor import api
-from advisor.actions.editing.rollout import require_consent_to_erase
+from advisor.actions.editing.rollout import guard_rollout
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
+from advisor.changes.guards import build_transition
 from advisor.formats import writing
 from advisor.formats.editing.rollout import Rollout
+from advisor.formats.exporting.cluster_steps.guards import require_erasing_consent
 from advisor.formats.exporting.local_volumes import (
-    REQUIRE_CONSENT,
     describe_erased_volumes,
     select_exported_groups,
 )
-from advisor.formats.exporting.step_script import render_step_script
-from advisor.formats.exporting.steps import needs_answer, outline_steps
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.calls import call_program
+from advisor.formats.steps.scripts import render_single_script
+from advisor.formats.steps.step import Consent, Phase, Procedure, Step, list_calls, split_parts
 from advisor.model import paths
 from advisor.model.comments import write_keeping_comments
 from advisor.upgrade.inventory import match_pool_name
 from tests.support.exported_folders import answer_preset
+from tests.support.step_scripts import list_change_lines
 
 DB, OTHER = "nodes.pools[db]", "nodes.pools[0]"
 LARGER = {f"{DB}.instance_types": ["r6id.4xlarge"]}
+REQUIRE_CONSENT = require_erasing_consent().calls[0].format()
 LOGS = {"network.flow_logs": False}
 TARGETS = ("eksctl", "kops", "terraform", "cloudformation", "capa")
 
@@ -39,18 +42,22 @@ def build_design(target, changes=(), store="volumes"):
     return paths.replace(design, {p.replace(OTHER, other): v for p, v in dict(changes).items()})
 
 
-def plan_steps(target, *changes, store="volumes"):
+def plan_procedure(target, *changes, store="volumes"):
     record = None
     for each in ({}, *changes):
         export = writing.export(target, build_design(target, each, store), bundled())
         update = plan_export_update(export, record, bundled(), is_first=record is None)
         record = update.record
-    return update.export.change_steps
+    return update.export.folder_plan.procedure
 
 
-def list_erasing_steps(lines):
-    steps = outline_steps(lines).steps
-    return [step for step in steps if step.lines[0].startswith("This erases the local volumes")]
+def plan_steps(target, *changes, store="volumes"):
+    return list_change_lines(plan_procedure(target, *changes, store=store))
+
+
+def list_kops_calls(change, *starts):
+    calls = list_calls(plan_procedure("kops", change).select_steps(Phase.CHANGE))
+    return [call.format() for call in calls if call.format().startswith(starts)]
 
 
 @pytest.mark.parametrize(
@@ -63,22 +70,23 @@ def list_erasing_steps(lines):
     ],
 )
 def test_a_tool_that_can_asks_before_and_after_each_group(target, change, command):
-    lines = plan_steps(target, change)
-    steps = list_erasing_steps(lines)
-    assert [each.step.command[: len(command)] for each in steps] == [command] * 3
+    procedure = plan_procedure(target, change)
+    steps = [step for step in procedure.steps if step.consent is Consent.PERSON]
+    assert [each.command[: len(command)] for each in steps] == [command] * 3
     for each in steps:
-        assert needs_answer(each.lines[0])
-        assert needs_answer(each.lines[-1])
-        assert "Delete the PersistentVolumeClaims" in each.lines[-1]
-    assert REQUIRE_CONSENT not in lines
+        *_, (before, calls), (after, rest) = split_parts(each.parts)
+        assert before[-1].text.startswith("This erases the local volumes")
+        assert (calls[-1].words[:2], rest) == (tuple(command.split()[:2]), [])
+        assert "Delete the PersistentVolumeClaims" in after[0].text
+        assert before[-1].consent is after[0].consent is Consent.PERSON
+    assert REQUIRE_CONSENT not in list_change_lines(procedure)
 
 
 def test_kops_leaves_the_groups_out_of_its_other_rolls_and_drains():
-    lines = plan_steps("kops", LARGER)
-    rolls = [c for c in lines if c.startswith(("kops rolling-update", "kops reconcile"))]
+    rolls = list_kops_calls(LARGER, "kops rolling-update", "kops reconcile")
     assert [c.count("db-") for c in rolls if "--instance-group" in c] == [0, 0, 1, 1, 1]
     assert len(rolls) == 5
-    drains = [c for c in plan_steps("kops", {f"{DB}.name": "olap"}) if c.startswith("drain_nodes ")]
+    drains = list_kops_calls({f"{DB}.name": "olap"}, "drain_nodes ")
     assert [c.count("db-") for c in drains] == [1, 1, 1]
 
 
@@ -92,14 +100,14 @@ def test_kops_leaves_the_groups_out_of_its_other_rolls_and_drains():
     ],
 )
 def test_steps_that_cannot_pause_start_with_the_consent(target, changes):
-    notes, steps = outline_steps(plan_steps(target, *changes))
-    assert steps[0].lines == [REQUIRE_CONSENT]
-    assert 'node group "db"' in notes[0]
-    assert "all replicas" in notes[0]
+    procedure = plan_procedure(target, *changes)
+    assert [call.format() for call in procedure.steps[0].calls] == [REQUIRE_CONSENT]
+    assert 'node group "db"' in procedure.notices[0].prose.text
+    assert "all replicas" in procedure.notices[0].prose.text
 
 
 def test_a_forced_roll_of_kops_needs_the_consent(monkeypatch):
-    monkeypatch.setattr("advisor.formats.kops.changes.track_pod_addresses", lambda *_: True)
+    monkeypatch.setattr("advisor.formats.kops.planner.plan.track_pod_addresses", lambda *_: True)
     assert REQUIRE_CONSENT in plan_steps("kops", LARGER)
 
 
@@ -119,7 +127,8 @@ def test_other_changes_are_unaffected(target, change, store):
 
 @pytest.mark.parametrize(("value", "runs"), [("", False), ("no", False), ("yes", True)])
 def test_the_script_stops_without_the_variable(value, runs):
-    script = render_step_script([REQUIRE_CONSENT, Command("echo erased-now")])
+    erase = Step("Erase", [call_program("echo", "erased-now")])
+    script = render_single_script(Procedure([require_erasing_consent(), erase]))
     command = ["env", f"ERASE_LOCAL_VOLUMES={value}", "bash", "-c", script]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert (done.returncode == 0, "erased-now" in done.stdout) == (runs, runs)
@@ -136,7 +145,9 @@ def test_the_script_stops_without_the_variable(value, runs):
 )
 def test_an_edit_of_the_users_files_needs_the_consent(rollout, groups, is_guarded):
     first = [*describe_erased_volumes(groups), REQUIRE_CONSENT] if is_guarded else []
-    assert require_consent_to_erase(rollout, groups).steps == [*first, *rollout.steps]
+    before, after = (build_design("terraform", each) for each in ({}, LARGER if groups else LOGS))
+    guarded = guard_rollout(rollout, build_transition(before, after, bundled(), None, running=True))
+    assert [*guarded.notes, *guarded.steps] == [*first, *rollout.steps]
 
 
 def test_the_warning_names_several_groups():
@@ -168,6 +179,7 @@ def test_an_upgrade_recognizes_a_group_by_its_logical_id(name, pool):
 def test_an_upgrade_leaves_the_groups_out_or_needs_the_consent(tool, store, is_guarded, tmp_path):
     design = build_design(tool, {"provisioner.tool": tool, "kubernetes.version": "1.34"}, store)
     (file := tmp_path / "shop.design.yaml").write_text(write_keeping_comments(design, ""))
-    lines = [each.line for each in api.plan_upgrade(api.load(str(file)), to="1.35").commands(0)]
+    procedure = api.plan_upgrade(api.load(str(file)), to="1.35").build_procedure(0)
+    lines = [call.format() for call in list_calls(procedure.steps)]
     assert (lines[0] == REQUIRE_CONSENT) is is_guarded
     assert [line for line in lines if "db-" in line] == []

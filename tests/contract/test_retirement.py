@@ -45,9 +45,13 @@ def export_to(path, changes=None):
     write_export_directory(export("eksctl", build_shop(changes), bundled()), path)
 
 
+def read_apply_script(path):
+    return "".join((path / name).read_text() for name in ("apply.sh", "apply/steps.sh"))
+
+
 def apply_change(folder):
     skip = "function ./preflight.sh { :; }; function ./smoke.sh { :; }"
-    run = folder.run_shell(f"{skip}; . ./change.sh", REMOVE="yes")
+    run = folder.run_shell(f"{skip}; . ./apply.sh --yes", REMOVE="yes")
     assert run.code == 0, run.output
 
 
@@ -91,8 +95,8 @@ def test_a_stack_that_returns_or_never_existed_is_not_deleted(tmp_path):
     export_to(tmp_path / "never")
     record_as_earlier_release(tmp_path / "never")
     export_to(tmp_path / "never")
-    for readme in tmp_path.glob("*/README.md"):
-        assert "delete-stack" not in readme.read_text().partition("## Tear down")[0]
+    for name in ("returned", "never"):
+        assert "delete_stack" not in read_apply_script(tmp_path / name)
 
 
 def test_a_stack_with_a_key_is_named_and_kept(tmp_path):
@@ -100,7 +104,9 @@ def test_a_stack_with_a_key_is_named_and_kept(tmp_path):
     export_to(tmp_path)
     readme = (tmp_path / "README.md").read_text()
     assert "stack shop-secrets-key. It holds the KMS key" in readme.partition("## Tear down")[2]
-    script = re.sub(r"(?m)^ *say .*", "", (tmp_path / "change.sh").read_text())
+    script = re.sub(
+        r"(?ms)^notices\(\).*?^}|^CURRENT_RESOURCES=.*?\)", "", read_apply_script(tmp_path)
+    )
     commands = (*read_blocks(readme), script, (tmp_path / "teardown.sh").read_text())
     assert "shop-secrets-key" not in "".join(commands)
 

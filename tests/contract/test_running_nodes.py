@@ -12,7 +12,9 @@ from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Phase, list_calls
 from tests.support.exported_folders import answer_preset, list_text
+from tests.support.step_scripts import add_definitions, list_change_lines
 from tests.support.tool_models.bash import run_in_shell
 
 pytestmark = pytest.mark.slow
@@ -43,9 +45,19 @@ def export_edits(preset, target, *edits):
 
 def select_commands(export, first, last):
     """Return the commands from the first that contains ``first`` to the last with ``last``."""
-    commands = [step for step in export.change_steps if isinstance(step, Command)]
+    lines = list_change_lines(export.folder_plan.procedure)
+    commands = [line for line in lines if isinstance(line, Command)]
     start = min(i for i, each in enumerate(commands) if first in each)
     return commands[start : max(i for i, each in enumerate(commands) if last in each) + 1]
+
+
+def select_script(export, first, last):
+    return add_definitions(export.folder_plan.procedure, select_commands(export, first, last))
+
+
+def find_calls(export, text):
+    calls = list_calls(export.folder_plan.procedure.select_steps(Phase.CHANGE))
+    return [call.format() for call in calls if re.search(text, call.format())]
 
 
 @pytest.mark.parametrize(
@@ -67,7 +79,7 @@ def test_stack_update_passes_the_live_count(preset, edits, passed):
         "describe-nodegroup": "4",
         "describe-auto-scaling-groups": "4",
     }
-    commands = select_commands(export_edits(preset, "cloudformation", *edits), "unset", "deploy")
+    commands = select_script(export_edits(preset, "cloudformation", *edits), "unset", "deploy")
     done = run_in_shell(lambda words: answers.get(words[2]), commands, {"BUCKET": "b"})
     assert done.code == 0, done.output
     assert "".join(re.findall(r"Desired=(\d+)", done.calls[-1])) == passed
@@ -90,8 +102,8 @@ def test_terraform_scales_only_into_new_limits(changes, live, scaled_to):
         "show": '    node_group_name        = "web-1"\n    node_group_name_prefix = "web-"',
         "describe-nodegroup": str(live),
     }
-    commands = select_commands(
-        export_edits("eks-standard", "terraform", changes), "find_group_name", "tofu plan"
+    commands = select_script(
+        export_edits("eks-standard", "terraform", changes), "run_for_group", "tofu plan"
     )
     done = run_in_shell(lambda words: answers.get(words[2]), commands)
     assert done.code == 0, done.output
@@ -111,7 +123,7 @@ def test_cluster_api_leaves_replicas_to_the_autoscaler(changes, replicas):
         text = export.text if words[-1] == export.file else Path(words[-1]).read_text()
         return applied.extend(yaml.load_all(text.replace("}\n{", "}\n---\n{"), yaml.CSafeLoader))
 
-    assert run_in_shell(kubectl, select_commands(export, export.file, "kubectl apply")).code == 0
+    assert run_in_shell(kubectl, select_script(export, export.file, "kubectl apply")).code == 0
     found = {(each["kind"], each.get("spec", {}).get("replicas")) for each in applied}
     assert {count for kind, count in found if kind == "MachineDeployment"} == {replicas}
     assert ("KubeadmControlPlane", 3) in found
@@ -146,7 +158,7 @@ def test_kops_deletes_a_group_only_after_its_successor_is_ready(shell, old, stat
     export = export_edits(
         "ha-kops", "kops", renamed, renamed
     )  # the first may not have been applied
-    commands = select_commands(export, "list_node_names", "kops delete")
+    commands = select_script(export, "kops delete", "kops delete")
     done = run_in_shell(answer, ["seq() { echo 1; }", *commands], shell=shell)
     assert (done.code == 0, bool(done.find("kops delete"))) == (is_deleted, is_deleted), done.output
     assert bool(done.find("drain node/i-old")) == (is_deleted and bool(old))
@@ -222,7 +234,7 @@ def test_prefix_delegation_has_a_step_that_replaces_nodes(target):
 )
 def test_terraform_creates_a_group_with_another_address_first(edits, option):
     export = export_edits("eks-standard", "terraform", *edits)
-    create, plan, apply = select_commands(export, "tofu apply", "tofu apply")
+    _, create, plan, apply = find_calls(export, "tofu (plan|apply)")
     assert option in create
     assert plan.endswith("tofu plan -out=plan")
     assert apply == "tofu apply plan"
@@ -241,7 +253,7 @@ def test_group_that_goes_before_its_node_pool_exists_is_announced(target):
         {"nodes.pools": p, "autoscaling.engine": "karpenter"} for p in ([old, *new], new)
     )
     warning = 'Stop if node group "workers" still runs pods'
-    steps = export_edits("eks-standard", target, moved).change_steps
+    steps = list_change_lines(export_edits("eks-standard", target, moved).folder_plan.procedure)
     assert warning in steps[0]
     assert "OLD_NODES_DRAINED-" in next(step for step in steps if isinstance(step, Command))
     assert warning not in " ".join(export_edits("eks-standard", target, both, moved).change_steps)

@@ -87,7 +87,7 @@ EKSCTL_COMMANDS = {
     "addons": "eksctl (create|update|delete) addon",
     "addonsConfig": "eksctl (create|delete) addon",
     "iam.withOIDC": "associate-iam-oidc-provider|delete-open-id-connect-provider",
-    "iam.podIdentityAssociations": "eksctl (create|delete) podidentityassociation",
+    "iam.podIdentityAssociations": "create_pod_identity|eksctl delete podidentityassociation",
     "iam.serviceAccounts": "eksctl (create|delete) iamserviceaccount",
     "accessConfig": "--access-config",
     "upgradePolicy": "--upgrade-policy",
@@ -156,7 +156,7 @@ def list_required_commands(first, second):
         yield from (r"\./prepare\.sh", r"\./addons/install\.sh")
     for stack in list_stacks(first) - list_stacks(second):
         yield (
-            f"stack {stack}. It holds" if stack.endswith(KEPT_STACKS) else f"delete-stack .*{stack}"
+            f"stack {stack}. It holds" if stack.endswith(KEPT_STACKS) else f"delete_stack .*{stack}"
         )
     if second.target != "eksctl":
         file = re.escape(second.file)

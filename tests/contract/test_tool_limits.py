@@ -15,6 +15,7 @@ from advisor.formats.steps.lines import Command
 from advisor.model import paths
 from advisor.update_behavior import UpdateBehavior
 from tests.support.exported_folders import answer_preset
+from tests.support.step_scripts import add_definitions, list_change_lines
 from tests.support.tables import named_cases
 from tests.support.tool_models.bash import run_in_shell
 
@@ -39,8 +40,19 @@ def export_last(target, *edits, preset="eks-standard", adapt=lambda record: reco
     return update
 
 
+def list_lines(update):
+    return list_change_lines(update.export.folder_plan.procedure)
+
+
+def run_line(update, text, answer):
+    line = list_lines(update)[find_step(update, text)]
+    return run_in_shell(
+        answer, ["KUBE=(-v0)", *add_definitions(update.export.folder_plan.procedure, [line])]
+    )
+
+
 def find_step(update, text):
-    return next(n for n, step in enumerate(update.export.change_steps) if text in step)
+    return next(n for n, step in enumerate(list_lines(update)) if text in step)
 
 
 def join_steps(update):
@@ -144,7 +156,7 @@ def test_eksctl_enables_auto_mode_before_anything_is_removed():
         "plan to migrate its volumes",
         f"{SWITCH} -f eks-standard.yaml",
         "./addons/install.sh",
-        "cannot mount these volumes",
+        "require_migrated_volumes",
         "eksctl delete nodegroup",
         "eksctl delete addon",
     )
@@ -167,20 +179,18 @@ def test_eksctl_enables_auto_mode_before_anything_is_removed():
 )
 def test_old_nodes_stay_while_only_they_can_mount_a_volume(volumes, stops):
     update = export_last("eksctl", {}, AUTO_MODE)
-    last = find_step(update, "cannot mount these volumes")
-    commands = update.export.change_steps[last - 2 : last + 1]
-    done = run_in_shell(lambda words: volumes if words[0] == "kubectl" else None, commands)
+    done = run_line(update, "require_migrated_volumes", lambda words: volumes)
     assert (done.code != 0, "pv-1" in done.output) == (stops, stops)
 
 
 @pytest.mark.slow
 def test_eksctl_disables_auto_mode_once_the_node_groups_exist():
     update = export_last("eksctl", AUTO_MODE, {})
-    steps, place = update.export.change_steps, find_step(update, SWITCH)
+    steps, place = list_lines(update), find_step(update, SWITCH)
     assert update.changes.fixed_fields == ()
     assert find_step(update, "terminates its nodes") < find_step(update, "create nodegroup") < place
     assert not isinstance(steps[place - 1], Command), "the user drains the nodes first"
-    done = run_in_shell(lambda words: Path(words[-1]).read_text(), [steps[place]])
+    done = run_line(update, SWITCH, lambda words: Path(words[-1]).read_text())
     config = json.loads(done.output)
     assert (config["metadata"]["name"], config["autoModeConfig"]) == (
         "eks-standard",

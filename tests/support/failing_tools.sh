@@ -30,6 +30,8 @@ stand_in() {
     *'k8s-advisor check -' | *'grep etcd') [ -n "$input" ] ;;
     *'grep -q'*) printf '%s' "$input" | "$GREP" "${@:2}" ;;
     *describe-update* | *describe-instance-refreshes*) echo Successful ;;
+    *'state show'*) echo '    name = "web"' ;;
+    base64 | yesbase64) [ -z "$input" ] || printf '%044d\n' 0 ;;
     *deletionProtection*) echo True ;;
     *--no-execute-changeset*) echo 'aws cloudformation describe-change-set --change-set-name arn:1' ;;
     *'state list'*) echo aws_eks_cluster.this ;;

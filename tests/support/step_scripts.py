@@ -81,7 +81,9 @@ def find_misnamed_steps(procedure: Procedure) -> list[str]:
     faults = []
     for step in procedure.steps:
         calls = [*list_calls([step])]
-        text = " && ".join((*(call.format() for call in calls), *list_definitions(procedure, calls)))
+        text = " && ".join(
+            (*(call.format() for call in calls), *list_definitions(procedure, calls))
+        )
         if not step.title and (step.deletes or step.consent is not Consent.NONE):
             faults.append(f"No title: {step.parts[0]}")
         elif step.mode is not Mode.MANUAL and any(w not in text for w in step.command.split()):
