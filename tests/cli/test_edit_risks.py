@@ -113,7 +113,7 @@ def test_an_upgrade_warns_before_it_resets_self_managed_addons(run: Run, tmp_pat
     output = run("upgrade", "-v", "shop.yaml", "--to", "1.33", "--walk").out
     said = unwrap(output)
     assert "Upgrade the add-ons (asks you)" in said
-    assert re.search(r"Corefile.*\n(say .*\n)*confirm ", read_scripts(output))
+    assert re.search(r"Corefile.*\n(  say .*\n)*  ask_person ", read_scripts(output))
     assert "update-coredns`: resets a self-managed CoreDNS; save its Corefile" in said
     assert "update-aws-node`: resets a self-managed aws-node; save its env variables" in said
 

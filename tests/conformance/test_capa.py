@@ -473,7 +473,7 @@ def test_the_plan_counts_the_auto_scaling_groups_and_the_bastion(name: str) -> N
 def test_every_endpoint_of_the_plan_is_made_by_a_command(name: str) -> None:
     design = _design(*DESIGNS[name])
     if design.network.vpc_id is None:
-        made = re.findall(r"create-vpc-endpoint", "\n".join(_exported(name).commands))
+        made = re.findall(r"create_\w+_endpoint com\.", "\n".join(_exported(name).commands))
         assert len(made) == len(set(design.network.endpoints))
 
 

@@ -23,7 +23,7 @@ _PROGRAMS = (
     "grep head helm hostname install jq k8s-advisor kops kubeadm kubectl mkdir mktemp modprobe od "
     "openssl patch rm sed seq sha256sum sleep sudo swapoff sysctl systemctl tail terraform tofu tr"
 )
-_FILE_REDIRECTION = re.compile(r"([<>] ?)[\w-]*[./][\w./-]+")
+_FILE_REDIRECTION = re.compile(r'([<>] ?)(?:[\w-]*[./][\w./-]+|(?<= )"\$\d")')
 """The blocks for nodes write to /etc."""
 _SHELL_ERROR = r".*(?:command not found|event not found|no matches found|(?:syntax|parse) error).*"
 
@@ -107,7 +107,8 @@ def _paste(shell: str, planned: Sequence[Paste], folder: Path, is_missing: bool)
             stdin=stdin, cwd=folder, env=variables, capture_output=True, text=True,
             start_new_session=True, timeout=300, check=False,
         )  # fmt: skip
-    assert not re.findall(_SHELL_ERROR, done.stderr)
+    errors = re.findall(_SHELL_ERROR, done.stderr)
+    assert not errors, errors
     results = []
     for number, paste in enumerate(planned):
         *calls, code = (folder / f"{number}.log").read_text().splitlines() or [""]

@@ -47,12 +47,12 @@ def test_eksctl_deletes_only_a_self_managed_group_and_only_after_its_successor_i
         "eksctl upgrade cluster",
         "eksctl upgrade nodegroup",
         "eksctl create nodegroup",
-        "eksctl scale nodegroup",
         "eksctl delete nodegroup",
     ]
     wait = lines.index(
         'wait_for_nodes get_labeled_nodes alpha.eksctl.io/nodegroup-name=jobs-1-35 "$needed"'
     )
+    assert re.fullmatch(r'grow_\w+ .*jobs-1-35 "\$needed"', lines[wait - 1])
     assert re.findall(r"delete nodegroup .* --name (\S+)", lines[wait + 1]) == ["jobs"]
 
 

@@ -58,7 +58,7 @@ _DEFAULT_VERSION: Final = (
 )
 _ENCRYPTION_CONFIG: Final = (
     "{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: "
-    "[{resources: [secrets], providers: [{secretbox: {keys: [{name: first, secret: %s}]}}, "
+    "[{resources: [secrets], providers: [{secretbox: {keys: [{name: first, secret: RANDOM_KEY}]}}, "
     "{identity: {}}]}]}"
 )
 

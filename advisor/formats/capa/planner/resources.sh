@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2046,SC2059,SC2116
+# shellcheck shell=bash disable=SC2046,SC2116
 # A single exported file shows the first four in its header, which has at most 20 lines.
 
 # save_private_key FILE COMMAND...: a redirection would empty the file of an existing key pair.
@@ -6,8 +6,8 @@ save_private_key() { (umask 077 && key=$("${@:2}") && printf '%s\n' "$key" > "$1
 
 print_random_key() { (set -o pipefail && head -c 32 /dev/urandom | base64); }
 
-# pipe_random_key FORMAT COMMAND...: the key stays in neither a file nor the user's shell.
-pipe_random_key() { (key=$(print_random_key) && printf "$1" "$key" | "${@:2}"); }
+# pipe_random_key TEMPLATE COMMAND...: the key stays in neither a file nor the user's shell.
+pipe_random_key() { (key=$(print_random_key) && printf %s "${1/RANDOM_KEY/$key}" | "${@:2}"); }
 
 # fill_addon_versions FILE ADDONS COMMAND...: prints FILE with what COMMAND prints for each add-on.
 fill_addon_versions() {

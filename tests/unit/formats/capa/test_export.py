@@ -5,7 +5,9 @@ from __future__ import annotations
 import io
 import os
 import re
+import shlex
 from functools import cache
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
@@ -74,9 +76,10 @@ def commands(name: str, changes: dict[str, Any] | None = None) -> list[str]:
 
 
 def test_an_update_of_the_cluster_waits_for_the_one_before() -> None:
-    updates = [each for each in commands("eks-standard") if "update-cluster-config" in each]
-    assert len(updates) == 2
-    assert all(each.startswith("aws eks wait cluster-active ") for each in updates)
+    pairs = pairwise(commands("eks-standard"))
+    before = [previous for previous, each in pairs if "update-cluster-config" in each]
+    assert len(before) == 2
+    assert all(each.startswith("aws eks wait cluster-active ") for each in before)
 
 
 # --- the whole file ------------------------------------------------------------------------------
@@ -428,10 +431,10 @@ def test_versions_of_addons_are_asked_for_before_the_manifests_are_applied() -> 
     addons = eks_plane()["addons"]
     assert all(each["version"] == f"VERSION-OF-{each['name']}" for each in addons)
     lines = commands("eks-standard")
-    asked = next(i for i, line in enumerate(lines) if line.startswith("versions=$(for addon in"))
+    asked = next(i for i, line in enumerate(lines) if "describe-addon-versions" in line)
     applied = next(i for i, line in enumerate(lines) if "kubectl apply" in line)
     assert asked < applied
-    names = lines[asked].partition("in ")[2].partition(";")[0].split()
+    names = shlex.split(lines[asked])[2].split()
     assert names == [each["name"] for each in addons]
 
 

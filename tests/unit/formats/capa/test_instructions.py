@@ -1,11 +1,14 @@
 """The commands of the Cluster API README."""
 
+import base64
 import re
+import subprocess
 
 import pytest
 import yaml
 
 from advisor.catalog import bundled
+from advisor.formats.capa.instructions import format_key_generation
 from advisor.formats.writing import export
 from tests.support.exported_folders import (
     ExportedFolder,
@@ -63,6 +66,14 @@ def test_add_on_versions_are_filled_in_without_editing_the_manifest(tmp_path, la
 @pytest.mark.parametrize("preset", ["eks-standard", "ha-kops"])
 def test_the_commands_fit_in_the_header_of_a_single_file(preset):
     assert "kubectl apply -f" in export_preset(preset, {"nodes.pools[0].ssh": True}).text
+
+
+def test_the_encryption_secret_gets_a_key_of_32_bytes():
+    kubectl = 'kubectl() { if [ "$1" = create ]; then cat; fi; }'
+    script = join_block([kubectl, format_key_generation("shop-encryption", "shop")])
+    config = yaml.safe_load(subprocess.check_output(["bash", "-c", script]))
+    (key,) = config["resources"][0]["providers"][0]["secretbox"]["keys"]
+    assert len(base64.b64decode(key["secret"], validate=True)) == 32
 
 
 def test_the_providers_are_running_before_the_manifest_is_applied():
