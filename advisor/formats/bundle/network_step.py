@@ -10,23 +10,12 @@ from advisor.formats.aws.writing.added_cidrs import plan_cidr_wait, track_added_
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.change_plan import ChangePlan, ChangePlanner
 from advisor.formats.exporting.history import History
-from advisor.formats.steps.blocks import list_pasted_lines
-from advisor.formats.steps.lines import Heading
-from advisor.formats.steps.step import Once, Phase, Procedure, Step
+from advisor.formats.steps.step import Once, Phase, Step
 
 _LEFTOVER_ENIS: Final = (
     "If a subnet is still in use, delete its network interfaces that have the status available, "
     "and try again. The VPC CNI can leave them behind."
 )
-
-
-def describe_network_creation(deployment: Deployment) -> Iterator[str]:
-    """Yield the section before the cluster is created. Other text refers to the step numbers."""
-    if step := deployment.network_step:
-        yield Heading(f"Step 1b: {step.title}")
-        yield from step.explanation
-        variables = {"REGION": deployment.design.placement.region}
-        yield from list_pasted_lines(Procedure([Step("", step.apply)], (), variables))
 
 
 def describe_network_deletion(deployment: Deployment) -> Iterator[str]:

@@ -18,7 +18,7 @@ from advisor.formats.bundle.network_prerequisites import (
     describe_network_prerequisites,
     summarize_network_prerequisites,
 )
-from advisor.formats.bundle.network_step import describe_network_creation, describe_network_deletion
+from advisor.formats.bundle.network_step import describe_network_deletion
 from advisor.formats.bundle.protection_notes import describe_kept_logs, describe_protections
 from advisor.formats.bundle.smoke_script import SMOKE, list_mirrored_smoke_images, list_smoke_checks
 from advisor.formats.bundle.teardown_script import TEARDOWN
@@ -140,7 +140,6 @@ def _describe_blocks(deployment: Deployment, own: TargetInstructions) -> Iterato
     if account_scripts.list_lasting_resources(deployment):
         yield Command(f"./{account_scripts.PREPARE}")
     yield from describe_network_prerequisites(deployment)
-    yield from describe_network_creation(deployment)
     yield Heading("Step 2: Create the cluster")
     yield from own.create
     yield Heading("Step 3: Install the add-ons")

@@ -192,12 +192,19 @@ def format_apply_steps(
     update: FolderUpdate, screen: Screen, folder: Path = Path()
 ) -> Iterator[str]:
     """Yield the command that changes or creates the cluster. Commands are not wrapped."""
-    creation, design = format_apply_command(update.export, folder, "--create"), update.export.design
-    # The design in a folder always counts as running.
-    is_new = design and not (is_imported(design) if update.is_first else cluster_exists(design))
+    creation = format_apply_command(update.export, folder, "--create")
     if steps := list_apply_steps(update, folder):
         yield from screen.wrap("To apply this to a running cluster:", Style.BOLD)
-    elif creation and is_new and not update.new_cluster_reasons:
+    elif creation and _awaits_creation(update):
         yield from (*screen.wrap("To create the cluster:", Style.BOLD), "")
         steps = (creation,)
     yield from format_steps(steps, screen.wrap)
+
+
+def _awaits_creation(update: FolderUpdate) -> bool:
+    design = update.export.design
+    if design is None or update.new_cluster_reasons:
+        return False
+    if update.is_first:  # the design in a folder counts as running, even with placeholders
+        return not is_imported(design)
+    return update.changes is not None and not cluster_exists(design)
