@@ -67,7 +67,7 @@ read_auto_scaling_group_size() {
 clamp_size() {
   local low=${2:-0} high=${3:-$1}
   case $1 in
-    '' | *[!0-9]*) report_failure "Cannot read the size of a node group: AWS returned \"$1\"." ;;
+    '' | *[^0-9]*) report_failure "Cannot read the size of a node group: AWS returned \"$1\"." ;;
     *) echo "$(($1 < low ? low : $1 > high ? high : $1))" ;;
   esac
 }
