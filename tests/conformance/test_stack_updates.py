@@ -82,6 +82,7 @@ class Account:
                 },
             )
             for stack in self.stacks.describe_stacks()["Stacks"]
+            if stack["StackStatus"] != "REVIEW_IN_PROGRESS"
         }
 
     def scale(self, counts):

@@ -98,7 +98,12 @@ def _look_up_entries(stack: Stack, added: Sequence[str]) -> Iterator[Call]:
     yield call_function(STACK_ACCESS, "run_if_owned", ADMIN_ENTRY, *admin.words, into="admin")
     yield call_function(ACCESS, "list_access_entries", into="entries")
     for role in added:
-        words = role, get_entry_logical_id(role), *map(expand_variable, ("admin", "entries"))
+        words = (
+            role,
+            get_entry_logical_id(role),
+            expand_variable("admin"),
+            expand_variable("entries"),
+        )
         yield call_function(
             STACK_ACCESS, "has_entry_elsewhere", *words, into=get_entry_parameter(role)
         )

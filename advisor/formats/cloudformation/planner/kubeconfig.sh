@@ -28,7 +28,8 @@ run_on_first_member() {
 read_admin_conf() {
   local certificate encrypted
   local encrypt='openssl smime -encrypt -binary -aes256 -outform PEM -in /etc/kubernetes/admin.conf'
-  certificate=$(openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=admin -keyout "$1") || return
+  certificate=$(openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=admin -keyout "$1" \
+    2>/dev/null) || return
   certificate=${certificate//$'\n'/,}
   encrypted=$(run_on_first_member "echo '$certificate' | tr , '\\\\n' | $encrypt /dev/stdin" \
     "${@:2}") || return

@@ -67,7 +67,7 @@ def plan_creation(
     overrides |= {call.into: expand_variable(call.into) for call in first}
     if not design.control_plane.managed:
         first.append(call_function(KUBECONFIG, "set_admin_conf_aside"))
-    # This waits in a step of its own. Whoever deploys to a finished stack is not its creator.
+    # The wait precedes the check, because whoever deploys to a finished stack is not its creator.
     prepare = [call_program("unset", "CHANGE_SET"), stack.call_function("prepare_stack")]
     yield Step("Check for an earlier deployment", prepare, phase=Phase.CREATION)
     parts: list[Call | Prose] = [
