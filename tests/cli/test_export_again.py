@@ -195,7 +195,7 @@ def test_broken_record_is_named(tmp_path, text, size, problem):
     with pytest.raises(DamagedRecordError, match=problem):
         export_to(tmp_path, "kops")
     export_to(tmp_path, "kops", overwrite=True)
-    assert export_to(tmp_path, "kops") == ""
+    assert export_to(tmp_path, "kops") == CREATE
 
 
 def test_half_written_folder_is_not_read(tmp_path):
@@ -220,7 +220,7 @@ def test_cluster_that_cannot_start_is_refused(preset, target, changes, rules):
 
 @pytest.mark.parametrize(
     ("target", "first_use"),
-    [("kops", "kops validate"), ("cloudformation", "export KUBECONFIG"), ("capa", "kubectl wait")],
+    [("kops", "./apply.sh"), ("cloudformation", "./apply.sh"), ("capa", "kubectl wait")],
 )
 def test_private_api_is_connected_before_its_first_use(target, first_use):
     export = writing.export(target, answer_preset("ha-kops", PRIVATE_VPN), bundled())

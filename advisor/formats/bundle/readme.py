@@ -9,6 +9,7 @@ from advisor.addons.addon import Addon
 from advisor.addons.ingress import IngressFacts
 from advisor.addons.target import Distribution, infer_target
 from advisor.decisions.etcd_maintenance import load_etcd_maintenance
+from advisor.formats.aws.writing.api_access import describe_private_endpoint
 from advisor.formats.bundle import account_scripts, backups
 from advisor.formats.bundle.addon_files import get_committed_folder, get_overrides_file
 from advisor.formats.bundle.ami_updates import AmiUpdate, describe_ami_updates
@@ -95,6 +96,8 @@ def _describe_script(deployment: Deployment, own: TargetInstructions) -> Iterato
     yield CREATE_HEADING
     yield from _describe_needs(deployment)
     yield from own.needs
+    for note in describe_private_endpoint(deployment.design):
+        yield f"{note} If {APPLY_SCRIPT} stops for that reason, run it there without --create."
     yield from _describe_alerts(deployment)
     yield CREATE_COMMAND
     yield (

@@ -11,7 +11,7 @@ from advisor.addons.capacity import TOLERATED_BY_KARPENTER, list_pools_blocking_
 from advisor.addons.resolution import get_role_placeholder
 from advisor.addons.target import Distribution
 from advisor.formats.aws.writing.access_entries import describe_listed_roles, format_policy_arn
-from advisor.formats.aws.writing.api_access import describe_disconnection, describe_private_endpoint
+from advisor.formats.aws.writing.api_access import describe_disconnection
 from advisor.formats.aws.writing.auto_mode_tags import has_auto_mode_tags
 from advisor.formats.aws.writing.features import has_pod_iam_roles, list_node_group_pools
 from advisor.formats.aws.writing.in_cluster import order_companion_files
@@ -234,8 +234,6 @@ def _describe_creation(draft: EksctlExportContext) -> Iterator[str]:
             "ends with a Helm timeout. Run apply.sh again to resume, which adds the toleration. "
             f"To avoid this, use the taint key {TOLERATED_BY_KARPENTER}."
         )
-    for note in describe_private_endpoint(design):
-        yield f"{note} If apply.sh stops for that reason, run it there without --create."
 
 
 def _list_operating_notes(draft: EksctlExportContext) -> Iterator[str]:

@@ -11,20 +11,14 @@ from advisor.formats.bundle.ami_updates import AmiUpdate, list_custom_updates
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.buckets import Bucket, list_oidc_buckets
-from advisor.formats.exporting.bundle_model.description import (
-    ContextGuard,
-    Deployment,
-)
+from advisor.formats.exporting.bundle_model.description import ContextGuard, Deployment
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.result import Placeholder
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kops import isolation
 from advisor.formats.kops.ami_pins import pins_amis
-from advisor.formats.kops.capabilities import (
-    mirrors_assets,
-    uses_cilium_gateway,
-)
+from advisor.formats.kops.capabilities import mirrors_assets, uses_cilium_gateway
 from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name, get_state_store_url
 from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
 from advisor.formats.kops.planner.commands import KopsCluster, build_environment
@@ -73,7 +67,7 @@ def build_header(draft: KopsExportContext, deployment: Deployment) -> Instructio
     title = f"Cluster {draft.cluster} for kops {draft.kops}"
     own = TargetInstructions(
         title=export_header.build_title_lines(draft.design, title),
-        create=describe_private_endpoint(draft.design),
+        create=(),
         needs=[
             *isolation.describe_mirror_needs(draft.design),
             *([_NEEDS_SSH_KEY] if draft.design.security.ssh_cidrs else []),

@@ -7,11 +7,8 @@ from dataclasses import replace
 from functools import partial
 
 from advisor.formats.aws.writing.access_entries import describe_listed_roles
-from advisor.formats.aws.writing.account import (
-    is_imported_stack,
-    list_stack_tag_options,
-)
-from advisor.formats.aws.writing.api_access import describe_disconnection, describe_private_endpoint
+from advisor.formats.aws.writing.account import is_imported_stack, list_stack_tag_options
+from advisor.formats.aws.writing.api_access import describe_disconnection
 from advisor.formats.aws.writing.features import get_control_plane_log_group, list_node_group_pools
 from advisor.formats.aws.writing.in_cluster import (
     describe_eks_deployment,
@@ -46,9 +43,7 @@ from advisor.formats.cloudformation.eks.access import allow_for_creator
 from advisor.formats.cloudformation.planner.lifecycle import set_termination_protection
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
-from advisor.formats.exporting.draft import (
-    ExportDraft,
-)
+from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.lines import Command
@@ -130,7 +125,6 @@ def build_header(
     own = TargetInstructions(
         title=build_title(draft, f"Cluster {draft.design.name}"),
         create=[
-            *describe_private_endpoint(draft.design),
             *_describe_counts_per_zone(draft.design),
             *_describe_failed_deployment(draft.design),
         ],

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from advisor.formats.aws.writing.api_access import describe_disconnection, describe_private_endpoint
+from advisor.formats.aws.writing.api_access import describe_disconnection
 from advisor.formats.aws.writing.stack_template import (
     CloudFormationTemplate,
     describe_template_bucket,
@@ -41,9 +41,7 @@ from advisor.formats.exporting.bundle_model.description import (
 from advisor.formats.exporting.draft import has_api_load_balancer
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.shell import format_command
-from advisor.formats.kubeadm.deployment import (
-    describe_kubeadm_deployment,
-)
+from advisor.formats.kubeadm.deployment import describe_kubeadm_deployment
 from advisor.formats.kubeadm.draft import KubeadmDraft
 from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
@@ -83,7 +81,6 @@ def _describe_creation(design: Design) -> Iterator[str]:
         "control plane node, which needs openssl and ssm:SendCommand. It has the key of a cluster "
         'admin, so keep it out of Git. To use it, run export KUBECONFIG="$PWD/admin.conf".'
     )
-    yield from describe_private_endpoint(design)
 
 
 def _list_operating_notes(draft: KubeadmDraft) -> Iterator[str]:

@@ -8,7 +8,6 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.formats.aws.writing.access_entries import describe_listed_roles
-from advisor.formats.aws.writing.api_access import describe_private_endpoint
 from advisor.formats.aws.writing.features import get_control_plane_log_group
 from advisor.formats.aws.writing.in_cluster import (
     describe_eks_deployment,
@@ -63,7 +62,7 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> Instruction
     own = TargetInstructions(
         title=export_header.build_title_lines(design, title),
         needs=needs,
-        create=[program, *describe_private_endpoint(design)],
+        create=[program],
         create_from_file=[
             "Save this file in an empty folder. With OpenTofu or Terraform 1.6+, run:",
             *map(Command, ("tofu init", "tofu apply", format_kubeconfig_command(design))),
