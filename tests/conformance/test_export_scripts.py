@@ -344,14 +344,6 @@ def test_prepare_outlasts_the_certificate_waiter(tmp_path: Path, timeouts: int, 
     assert ("Check that this record resolves" in run.output) == bool(code)
 
 
-def test_the_self_managed_stack_needs_the_session_manager_plugin(tmp_path: Path) -> None:
-    folder = ExportedFolder(tmp_path, "cloudformation", answer_preset("dev"))
-    assert "the Session Manager plugin 1.2+" in (folder.path / "README.md").read_text()
-    assert "session-manager-plugin is version 1.2." in folder.run("preflight.sh").output
-    folder.toolbox.tools["session-manager-plugin"] = lambda call: "1.1.23.0\n"
-    assert folder.run("preflight.sh").code == 1
-
-
 @pytest.mark.parametrize(("controller", "balances"), [("none", False), ("in-tree", True)])
 def test_kubeadm_grants_the_cloud_controller_its_permissions(controller: str, balances) -> None:
     changes = {

@@ -41,7 +41,6 @@ from advisor.model.vocabulary import IngressController, Tool
 _TOOL_TITLES = {
     "aws": "the AWS CLI",
     "helm": "Helm",
-    "session-manager-plugin": "the Session Manager plugin",
 }
 _MIRROR_INSTRUCTIONS = {
     Distribution.EKS: export_header.eks_image_mirror_instructions,

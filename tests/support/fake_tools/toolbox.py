@@ -67,9 +67,6 @@ class Toolbox:
             "helm": self.helm,
             "k8s-advisor": lambda call: "",
             "kubectl": self.kubectl,
-            "session-manager-plugin": lambda call: (
-                "1.2.707.0\n" * (call.arguments == ["--version"])
-            ),
             "sleep": lambda call: "",
         }
         self.directory = directory

@@ -1,7 +1,7 @@
 # Prints the version of a tool as MAJOR.MINOR.
 read_version() {
   case $1 in
-    aws | session-manager-plugin) "$1" --version ;;
+    aws) "$1" --version ;;
     clusterawsadm | clusterctl) "$1" version --output short ;;
     helm | kops) "$1" version --short ;;
     kubectl) kubectl version --client ;;

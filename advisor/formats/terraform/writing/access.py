@@ -1,4 +1,4 @@
-"""Generate the access of the listed roles and the OIDC provider, and the steps that change them.
+"""Generate the access of the listed roles and the OIDC provider.
 
 All entries share the address that ``admin_role_arns`` has always had. A role that moves between
 that variable and the design therefore keeps its entry.

@@ -15,12 +15,10 @@ from advisor.catalog import bundled
 from advisor.formats.aws.writing.access_entries import describe_creator_removal, list_access_entries
 from advisor.formats.coverage import State
 from advisor.formats.exporting.folder import list_files_with_readme
-from advisor.formats.exporting.history import History
 from advisor.formats.exporting.user_access import assess_oidc, get_oidc_login
 from advisor.formats.kops.role_mappings import (
     build_identity_mappings,
 )
-from advisor.formats.terraform.writing.access import plan_access_update
 from advisor.formats.writing import coverage_of, export
 from advisor.model import paths
 from advisor.update_behavior import get_update_behavior
@@ -176,25 +174,16 @@ def test_a_manual_step_on_eks_names_the_groups_of_its_role(target: str, changes:
 @pytest.mark.parametrize("stays_admin", [True, False])
 def test_terraform_gives_a_listed_creator_its_groups(stays_admin: bool) -> None:
     design = build_design("terraform", changes={"identity.creator_admin": stays_admin})
-    header = export("terraform", design, bundled()).header
-    assert sum("update-access-entry" in line for line in header) == (0 if stays_admin else 2)
+    commands = export("terraform", design, bundled()).commands
+    assert sum(" set_access_groups " in line for line in commands) == (0 if stays_admin else 2)
 
 
 @pytest.mark.slow
 def test_the_change_script_of_terraform_is_no_gap_in_its_folder(tmp_path: Path) -> None:
     write_export_directory(export("terraform", build_design("terraform"), bundled()), tmp_path)
-    assert "TF_VAR_other_kubernetes_groups=" in (tmp_path / "change.sh").read_text()
+    assert "other_kubernetes_groups" in (tmp_path / "apply/steps.sh").read_text()
     gaps = api.load(str(tmp_path)).design.origin.gaps
-    assert "other_kubernetes_groups" not in str(gaps)
-
-
-def test_terraform_looks_for_existing_entries_only_after_a_role_was_added() -> None:
-    history, options = History(), []
-    for roles in (ROLES[:1], ROLES[:1], ROLES):
-        options.append(plan_access_update(build_design("terraform", roles), "p", history))
-        history = History(history.entries)
-    assert [any(update) for update in options] == [False, False, True]
-    assert "-replace=terraform_data.existing_access_entries" in options[2].plan_options
+    assert "outside Terraform" not in str(gaps)
 
 
 @pytest.mark.slow
@@ -208,7 +197,12 @@ def test_the_change_steps_are_named_and_pass_shellcheck(target: str, tmp_path: P
             export(target, design, bundled()), tmp_path / "a", bundled()
         )
     assert find_misnamed_steps(update.export.folder_plan.procedure) == []
-    assert shellcheck([(tmp_path / "a" / "change.sh").read_text()], tmp_path) == ""
+    assert (
+        shellcheck(
+            ["".join(path.read_text() for path in sorted(tmp_path.glob("a/apply/*")))], tmp_path
+        )
+        == ""
+    )
 
 
 @cache

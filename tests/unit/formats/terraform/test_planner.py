@@ -65,6 +65,8 @@ def test_a_successor_is_created_before_the_plan_destroys_a_group():
 def test_the_record_of_other_entries_is_replaced_only_once():
     record, plan, *_ = list_steps({}, ROLE)
     assert record.once.lasts_whole_run
+    assert record.calls[0].words[-1] == "terraform_data.existing_access_entries"
+    assert format_calls(list_steps(ROLE, ROLE)[0]) == ["tofu plan -out=plan"]
     assert format_calls(plan) == ['tofu plan -out=plan "${ACCESS_OPTIONS[@]}"']
 
 
