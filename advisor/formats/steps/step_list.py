@@ -119,7 +119,7 @@ class StepListWriter:
 
 def format_resource_key(resource: Resource) -> str:
     """Return the receipt of a deletion. Only these have a colon, and none needs quotes in JSON."""
-    return f"{_build_name(resource.kind, '-')}:{quote(resource.name, safe='/:@=+')}"
+    return f"{_build_name(resource.kind, '-')}:{quote(resource.name, safe='/:@+')}"
 
 
 def _find_short_call(step: Step) -> Call | None:

@@ -149,8 +149,8 @@ def test_kops_keeps_its_audit_log_beside_oidc_and_roles() -> None:
 def test_a_shorter_list_deletes_the_last_mappings(tmp_path: Path) -> None:
     for roles in (ROLES, ROLES[:1]):
         write_export_directory(export("kops", build_design("kops", roles), bundled()), tmp_path)
-    script = (tmp_path / "change.sh").read_text()
-    assert [f"iam-identity-mapping-{n}" in script for n in range(3)] == [False, True, True]
+    script = (tmp_path / "apply/steps.sh").read_text()
+    assert [f"Delete iam-identity-mapping-{n}" in script for n in range(3)] == [False, True, True]
 
 
 def test_each_kops_cluster_has_its_own_kubeconfig_user() -> None:
