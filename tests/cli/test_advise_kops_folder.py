@@ -54,9 +54,12 @@ def test_another_cluster_in_the_same_files_is_kept(run):
     assert Path("kops/groups.yaml").read_text() == edited
 
 
-def test_encryption_is_enabled_with_the_step_that_creates_its_secret(run):
+def test_encryption_is_enabled_only_by_name_and_with_the_step_that_creates_its_secret(run):
     Path("one.yaml").write_text(TEXT)
-    done = run("fix", "one.yaml", "--in-place")
+    unnamed = run("fix", "one.yaml")
+    assert "encryptionConfig" not in unnamed.out
+    assert "encryptionconfig secret exists" in " ".join(unnamed.err.split())
+    done = run("fix", "one.yaml", "--in-place", "--rule", "SEC-001")
     assert "encryptionConfig: true" in Path("one.yaml").read_text()
     assert "kops create secret encryptionconfig" in " ".join((done.out + done.err).split())
 

@@ -214,6 +214,8 @@ CASES = {
     ],
     "kops": [
         Case(LossKind.DATA, replaces_or_upgrades("nodes"), "nodes erases 474 GB", "whatif,upgrade"),
+        Case(LossKind.PREREQUISITE, has_value("security.secrets_encryption", bool),
+             "encryptionconfig secret", "advise,fix"),
         Case(LossKind.API_DOWNTIME, changes("control_plane.instance_type"),
              "API is down|needs a new cluster", "savings"),
         Case(LossKind.CAPACITY, changes("control_plane.instance_type"),
@@ -233,7 +235,6 @@ WITHOUT_CASE = {
     LossKind.BOOT_COMMANDS: "only a fix changes the AMI family; see tests/cli/test_harmful_edits",
     LossKind.POD_IMDS: "only a fix changes the AMI family; see tests/cli/test_partial_fixes",
     LossKind.ACCESS: "only a fix ends access; see tests/cli/test_harmful_edits",
-    LossKind.PREREQUISITE: "these inputs lack none; see tests/contract/test_tool_limits",
     LossKind.VISIBILITY: "the row needs a measured log volume; see tests/unit/savings",
 }
 

@@ -24,6 +24,7 @@ _GUARDS_OF_RUNNING_CLUSTERS: Final[tuple[Guard, ...]] = (
     rollout.find_groups_selected_by_name,
     rollout.find_unadapted_boot_commands,
     rollout.find_pods_cut_off_from_imds,
+    rollout.find_missing_prerequisites,
     rollout.find_auto_mode_migration,
     rollout.find_other_readers,
     rollout.find_new_cluster,

@@ -7,6 +7,7 @@ from typing import Final
 
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import GroupChange, Transition
+from advisor.model.design import is_imported
 from advisor.model.infrastructure import NodePool
 from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.paths import get_plain
@@ -102,6 +103,18 @@ def _closes_imds(group: GroupChange, transition: Transition) -> bool:
 def _lets_pods_reach_imds(pool: NodePool) -> bool:
     # The hop limit applies only to the response with the session token, which IMDSv1 does not need.
     return pool.imds.hops > 1 or pool.imds.tokens == ImdsTokens.OPTIONAL
+
+
+def find_missing_prerequisites(transition: Transition) -> Iterator[Loss]:
+    """Our steps create the key. A pipeline that applies the user's files would fail without it."""
+    before, after = transition.before, transition.after
+    starts_encrypting = after.security.secrets_encryption and not before.security.secrets_encryption
+    is_kops = before.provisioner.tool == after.provisioner.tool == Tool.KOPS
+    # kops 1.36: upup/pkg/fi/cloudup/apply_cluster.go
+    if starts_encrypting and is_kops and is_imported(before):
+        message = "kops update cluster fails until the encryptionconfig secret exists"
+        confirm = "The secret exists, or the edit is applied with the steps that create it."
+        yield Loss(LossKind.PREREQUISITE, "secret needed first", message, confirm)
 
 
 def find_auto_mode_migration(transition: Transition) -> Iterator[Loss]:

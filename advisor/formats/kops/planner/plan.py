@@ -90,7 +90,7 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
 
 
 def _create_cluster(state: ClusterState, groups: str) -> Iterator[Step]:
-    """The first update creates the CA, without which nobody can log in."""
+    """The first update creates the CA, which signs the admin's credentials."""
     cluster, design = state.cluster, state.draft.design
     update = cluster.call("update cluster", "--yes", "--admin")
     where = map(Prose, describe_private_endpoint(design))
