@@ -17,6 +17,7 @@ from advisor.formats.capa.planner.worker_groups import (
 )
 from advisor.formats.capa.planner.workers import (
     USE_WORKLOAD_KUBECONFIG,
+    describe_undrained_pools,
     remove_retired_objects,
     replace_all_nodes,
     resize_in_aws,
@@ -83,7 +84,13 @@ def plan_steps(state: ClusterState, history: History, catalog: Catalog) -> Chang
         variables["KUBE"] = ("--kubeconfig", state.kubeconfig)
     elif any(call.library for step in clean_up for call in step.calls):
         apply.insert(0, USE_WORKLOAD_KUBECONFIG)  # only the library reaches the workload cluster
-    return ChangePlan(apply, clean_up, notes=list(_list_notices(state, kept)), variables=variables)
+    return ChangePlan(
+        apply,
+        clean_up,
+        notes=list(_list_notices(state, kept)),
+        undrained_groups=list(describe_undrained_pools(history)),
+        variables=variables,
+    )
 
 
 def build_variables(documents: Documents) -> dict[str, Word | tuple[Word, ...]]:

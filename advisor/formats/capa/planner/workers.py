@@ -78,6 +78,17 @@ def remove_retired_objects(
         yield Step("Delete the old objects", calls, "kubectl delete")
 
 
+def describe_undrained_pools(history: History) -> Iterator[str]:
+    """Warn of each MachinePool that changes its kind in AWS, and so forgets its old nodes."""
+    for kind in ("AWSManagedMachinePool", "AWSMachinePool"):
+        for name in history.list_retired(kind):
+            if name in history.list_current("MachinePool"):
+                yield (
+                    f'Stop if {kind} "{name}" still runs pods. These steps delete it without a '
+                    "drain. First move its pods to a node group with another name."
+                )
+
+
 def replace_all_nodes(documents: Documents, region: str) -> Iterator[Step]:
     """Yield the steps after which every worker node has the new pod network settings."""
     groups = list_worker_groups(documents).values()

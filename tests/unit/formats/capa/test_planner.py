@@ -5,7 +5,7 @@ from advisor.formats.capa.planner.own_files import list_chosen_counts, plan_edit
 from advisor.formats.capa.planner.steps import ClusterState
 from advisor.formats.steps.step import Mode, Prose, Resource
 from tests.support.retired_resources import format_calls, plan_after
-from tests.support.tables import CAPA, named_cases
+from tests.support.tables import CAPA, EKS, named_cases
 
 CLUSTER = {"kind": "Cluster", "metadata": {"name": "shop", "namespace": "prod"}}
 AUTOSCALER = "cluster.x-k8s.io/cluster-api-autoscaler-node-group"
@@ -118,3 +118,10 @@ def test_a_retired_autoscaler_is_uninstalled_and_a_retired_endpoint_deleted():
     assert uninstall.check.format() == "is_found 'release: not found' helm status shop-autoscaler"
     assert format_calls([uninstall]) == ["helm uninstall shop-autoscaler"]
     assert format_calls([delete])[0].startswith("delete_vpc_endpoint sts aws ec2 describe-vpcs ")
+
+
+def test_a_pool_that_changes_its_kind_under_the_same_name_must_be_drained_first():
+    name = "shop-workers-eu-central-1a"
+    retired = [("AWSMachinePool", name), ("AWSMachinePool", "old"), ("MachinePool", "old")]
+    (warning,) = plan_after("capa", EKS | {"provisioner.tool": "capa"}, *retired).undrained_groups
+    assert warning.startswith(f'Stop if AWSMachinePool "{name}" still runs pods.')
