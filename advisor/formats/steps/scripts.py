@@ -32,7 +32,7 @@ MARK_CREATION: Final = Step("", [call_function(LIFECYCLE, "mark_creation")], pha
 
 _SHELLCHECK: Final = """\
 # Queries are in single quotes, lists of names are split on purpose, and the list of steps passes
-# functions by name, with arguments that some of them ignore. A shown command can end in a backslash.
+# functions by name, with arguments that some of them ignore. A shown line can end in a backslash.
 # shellcheck shell=bash disable=SC1003,SC2016,SC2034,SC2046,SC2116,SC2153,SC2317,SC2329"""
 _SINGLE_HEADER: Final = """\
 #!/usr/bin/env bash
