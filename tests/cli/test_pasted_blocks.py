@@ -57,6 +57,7 @@ FILTERS = r"(awk|base64|cut|diff|grep|jq|od|openssl pkey|sha256sum|tail|tr|k8s-a
 """The rest of a pipe runs in any case. These only print."""
 CONDITIONS = "grep -qE .*InProgress"
 """Its failure ends the polling, and the status is checked afterwards."""
+REMOVE_TEMPORARY_FILE = "rm -f 1"
 UNDO = {
     "eksctl create cluster": "eksctl utils update-cluster-vpc-config .*--public-access=false",
     "tofu (apply -target|destroy)": "rm unprotect_override.tf",
@@ -103,7 +104,7 @@ def check_paste(paste):
     for cause, undo in UNDO.items():
         if re.match(cause, failed) and re.search(undo, paste.block):
             assert re.match(undo, rest.pop(0))
-    if rest:
+    if rest and rest != [REMOVE_TEMPORARY_FILE]:
         yield f"After `{failed[:90]}` fails, `{rest[0][:90]}` runs."
     elif not paste.code:
         yield f"The block succeeds although `{failed[:90]}` fails."

@@ -93,7 +93,8 @@ def resume(folder):
     return run
 
 
-def find_faults(journey, kind, position, lost_reply):
+def find_faults(journey, kind, position, lost_reply, resumed):
+    """``resumed`` collects the writes after which a run was resumed. Reads make no difference."""
     folder, call = journey.folder, journey.run.calls[position]
     folder.restore(journey.before)
     command = " ".join(("./apply.sh --yes", *list_options(kind)))
@@ -106,6 +107,11 @@ def find_faults(journey, kind, position, lost_reply):
             yield f"it exits with {run.code} after {later[:1]}"
         elif not re.search(r"then run |needs ssm:", run.output):
             yield f"it does not say what to do: {run.output[-200:]}"
+        done = run.calls if lost_reply else run.calls[:position] + run.calls[position + 1 :]
+        writes = [each.partition(" -")[0] for each in done if not is_read(each)]
+        if writes in resumed:
+            return
+        resumed.append(writes)
         run = resume(folder)
     state = folder.read_state()
     if run.code:
@@ -123,15 +129,18 @@ def test_it_stops_at_each_failure_and_the_next_run_finishes(travel, target, kind
     assert "finished" in journey.state["receipts"]
     assert journey.state["cluster"].is_public == ((target, kind) == ("kops", "change"))
     assert ("m6i.2xlarge" in str(journey.state["node groups"])) == (kind == "creation")
+    assert (AUDITORS in journey.state["access entries"]) == (
+        target != "kops" and kind == "creation"
+    )
     before = [(position, "") for position in range(len(calls))]
     after = [(position, "yes") for position, call in enumerate(calls) if not is_read(call)]
-    cases = before + after
+    cases, resumed = before + after, []
     if not pytestconfig.getoption("exhaustive"):
         cases = map(random.Random(target + kind).choice, (before, after))
     faults = [
         f"{position} `{calls[position][:120]}` fails, lost reply {lost or 'no'}: {fault}"
         for position, lost in cases
-        for fault in find_faults(journey, kind, position, lost)
+        for fault in find_faults(journey, kind, position, lost, resumed)
     ]
     assert not faults, "\n".join(faults)
 
@@ -144,7 +153,8 @@ def test_a_second_run_changes_nothing_and_keeps_what_the_team_made(travel, targe
     if kind == "change":
         # Only Terraform keeps the name of the group. The others have retired both names.
         add_by_hand(folder, "ours" if target == "terraform" else "workers", AUDITORS)
-        getattr(folder.account, "entries", {}).pop(DEVELOPERS, None)
+        if target in ("eksctl", "cloudformation"):  # Terraform restores what its state has
+            del folder.account.entries[DEVELOPERS]
     state, run = folder.read_state(), folder.apply()
     assert folder.read_state() == state
     assert [call for call in list_writes(run) if not CONVERGING.match(call)] == []

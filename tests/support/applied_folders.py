@@ -95,6 +95,8 @@ class AppliedFolder:
             self.account.cluster.is_updating = False  # time has passed
         settings = describe_fake_cluster(self.target, self.design) | variables
         settings["TMPDIR"] = str(self.path.parent)
+        if self._stubbed:
+            settings["BASH_ENV"] = str(self.toolbox.directory / "client")
         with open_terminal(*answers) as terminal:
             source = os.ttyname(terminal) if answers else os.devnull
             return self.toolbox.run(

@@ -23,8 +23,8 @@ stand_in() {
   case $IS_MISSING$call in
     'yeskops get secrets'*) echo 'Error: no secrets found' >&2 && return 1 ;;
     'yeskubectl get secret'*) echo 'Error from server (NotFound)' >&2 && return 1 ;;
-    yes*describe-key-pairs* | yes*describe-access-entry* | \
-      yes*'describe-cluster --name '*'--region eu-central-1')
+    yes*describe-stacks*podidentityrole*) echo 'Stack with id 1 does not exist' >&2 && return 254 ;;
+    yes*describe-key-pairs* | yes*describe-access-entry*)
       echo 'An error occurred (ResourceNotFoundException)' >&2 && return 254 ;;
     yes*describe-vpc-endpoints* | yes*list-pod-identity* | yes*encryptionConfig*) ;;
     *'k8s-advisor check -' | *'grep etcd') [ -n "$input" ] ;;

@@ -40,12 +40,16 @@ class StepListWriter:
         if not self._has_receipts:
             return self._render_each(steps)
         lines: list[str] = []
+        can_add_else = False
         for phase, group in groupby(steps, lambda step: step.phase):
             body = self._fold_deletions(group)
             if phase is Phase.BOTH:
                 lines += body
-            else:
+            elif not can_add_else:
                 lines += [f"if {_CONDITIONS[phase]}; then", *indent_lines(body), "fi"]
+            else:
+                lines[-1:] = ["else", *indent_lines(body), "fi"]
+            can_add_else = phase is not Phase.BOTH and not can_add_else
         return lines
 
     def render_notices(self, notices: Iterable[Notice]) -> list[str]:
@@ -87,19 +91,19 @@ class StepListWriter:
             words += [verb, self._add_key(step.once)]
         if step.check:
             return [*words, "ensure"]
-        return [*words, "perform"]
+        return [*words, "perform" if step.title else "prepare"]
 
     def _list_step_words(self, step: Step) -> tuple[Word, ...]:
         """The runner gives a check and its command the same arguments."""
-        title, name = printable(step.label, MAX_PROSE_LENGTH), _build_name(step.title, "_")
+        title = printable(step.label, MAX_PROSE_LENGTH)
+        name = _build_name(step.title or ("connect" if step.connects else ""), "_")
         call, check = _find_short_call(step), step.check
-        if check is None and call:
-            return title, *call.words
-        if check and call and check.words[1:] == call.words[1:]:
+        if check is None:
+            command = call.words if call else [self._define(f"do_{name}", render_step_body(step))]
+            return (title, *command) if title else tuple(command)
+        if call and check.words[1:] == call.words[1:]:
             return title, check.words[0], *call.words
         function = self._define(f"do_{name}", render_step_body(step))
-        if check is None:
-            return title, function
         if _is_short(check):
             return title, check.words[0], function, *check.words[1:]
         return title, self._define(f"check_{name}", check.wrap()), function

@@ -1,4 +1,4 @@
-"""A fake of OpenTofu 1.12 that deploys the cluster and the node groups of an exported module."""
+"""A fake of OpenTofu 1.12 that deploys the cluster, node groups and access entries of an export."""
 
 from __future__ import annotations
 
@@ -23,6 +23,8 @@ _COMMAND_FLAGS = {
     "output": "-raw -json",
 }
 _CLUSTER, _GROUP = "aws_eks_cluster.this", "aws_eks_node_group"
+
+_ENTRY = "aws_eks_access_entry.admins"
 
 Flags = dict[str, list[str]]
 
@@ -68,10 +70,16 @@ class FakeTofu:
         wanted = _read_module("\n".join(f.read_text() for f in sorted(call.directory.glob("*.tf"))))
         if targets := flags.get("-target"):
             wanted = self.resources | _select(wanted, [_CLUSTER, *targets])
+        # The module leaves out the entries that it did not create.
+        own = _select(self.resources, [_ENTRY]).values()
+        others = [role for role in self._account.entries if role not in own]
+        wanted = {address: each for address, each in wanted.items() if each not in others}
         return {"serial": self._serial, "resources": wanted}
 
     def show(self, words: list[str], flags: Flags, call: Call) -> str:
-        return call.read_file(words[0])
+        text = call.read_file(words[0])
+        gone = self.resources.keys() - json.loads(text)["resources"].keys()
+        return text if "-json" in flags else "".join(f"# {a} will be destroyed\n" for a in gone)
 
     def apply(self, words: list[str], flags: Flags, call: Call) -> None:
         if not words and "-auto-approve" not in flags:
@@ -83,6 +91,7 @@ class FakeTofu:
         self._apply_cluster(plan["resources"][_CLUSTER])
         if reason := call.settings.get("FAKE_QUOTA"):
             raise ToolError(f"Error: waiting for EKS Node Group create: {reason}")
+        self._apply_entries(_select(plan["resources"], [_ENTRY]))
         groups = {}
         for address, settings in _select(plan["resources"], [_GROUP]).items():
             name = _name_group(address)
@@ -91,6 +100,12 @@ class FakeTofu:
                 groups[name].resize(None, str(live.desired), None)
         self._account.replace_node_groups("tofu", groups)
         self._account.cluster.has_nodes, self.resources = True, plan["resources"]
+
+    def _apply_entries(self, wanted: dict[str, str]) -> None:
+        for address in _select(self.resources, [_ENTRY]).keys() - wanted.keys():
+            self._account.entries.pop(self.resources[address], None)
+        for role in {*wanted.values()} - self._account.entries.keys():
+            self._account.create_entry(role, {})
 
     def _apply_cluster(self, settings: dict[str, Any]) -> None:
         if _CLUSTER not in self.resources:
@@ -125,6 +140,9 @@ def _read_module(text: str) -> dict[str, Any]:
             "admitted": ["0.0.0.0/0"] if admits else [],
         }
     }
+    for block in module.select("locals"):
+        for name in block.attributes.keys() & {"admin_arns", "other_arns"}:
+            found |= {f'{_ENTRY}["{role}"]': role for role in module.read(block, name)}
     for block in module.select("resource", _GROUP):
         for key in module.list_keys(block):
             address = f"{_GROUP}.{block.labels[2]}" + (f'["{key}"]' if key else "")

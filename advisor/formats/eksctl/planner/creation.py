@@ -160,7 +160,7 @@ def _create_entries(state: ClusterState) -> Iterator[Call]:
 
 def _complete_parts(state: ClusterState) -> Iterator[Step]:
     design = state.design
-    yield _resume("prepare for the nodes", _prepare_for_nodes(state), "eksctl create addon")
+    yield _resume("prepare for the nodes", _prepare_for_nodes(state), "")
     addons = [file.call_eksctl("create addon") for file in state.files[1:]]
     groups = [*addons, *create_node_groups(state.groups)]
     if state.files[1:] or must_create_node_groups_after_endpoints(design):

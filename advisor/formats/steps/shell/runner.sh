@@ -71,6 +71,9 @@ perform() {
   fi
 }
 
+# prepare COMMAND...: for a step that is not listed.
+prepare() { perform '' "$@"; }
+
 # look_for TITLE CHECK ARGUMENT...: sets FOUND. A failed read never counts as "no".
 look_for() {
   FOUND=unknown

@@ -83,11 +83,11 @@ def test_the_list_has_one_line_for_each_step_and_one_for_all_deletions():
     listed = re.sub(r"-[0-9a-f]{7} ", " ", scripts.script.partition("steps() {\n")[2])
     assert listed.splitlines() == [
         "  if is_creating; then",
-        "    perform '' mark_creation",
+        "    prepare mark_creation",
         "    ensure 'Create cluster' has add cluster",
         "    ensure 'Create api' has add api",
         "  fi",
-        "  perform '' true",
+        "  prepare true",
         "  open_receipts",
         "  until_finished guard perform guard work guard",
         "  once setting perform a work a",
@@ -101,6 +101,13 @@ def test_the_list_has_one_line_for_each_step_and_one_for_all_deletions():
         'apply_steps "$@"',
     ]
     assert "offer_step" not in scripts.library
+
+
+def test_the_steps_of_the_other_phase_follow_as_else(running):
+    phases = [Phase.CHANGE, Phase.CREATION, Phase.CHANGE, Phase.BOTH, Phase.CREATION]
+    running.export(*(always(str(number), phase=phase) for number, phase in enumerate(phases)))
+    assert running.read("apply.sh").count("else") == 1
+    assert running.apply() == ("0 2 3", 0)
 
 
 @pytest.mark.slow
