@@ -11,6 +11,7 @@ from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.model.derived_fields import update_origin
+from advisor.tui import WizardContext, WizardResult
 from advisor.tui.screens.export_rows import iter_note_rows
 from advisor.tui.screens.export_writing import _list_cases
 from tests.support.exported_folders import answer_preset
@@ -81,3 +82,20 @@ async def test_filling_in_after_a_write_leads_to_creating_the_cluster(
         assert text.index("Next steps for a new cluster") < text.index("Next steps for a running")
         assert "Create the cluster" in text
         assert "Fill in" not in text
+
+
+@pytest.mark.slow
+async def test_after_a_folder_only_a_pipe_gets_the_main_file(wizard, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    app = wizard("dev", export_target="kops")
+    async with app.run_test(size=WIDE) as pilot:
+        user = await open_export(pilot)
+        await user.press("w", then="Name the cluster")
+        await user.enter("kp")
+        await user.wait_for("kp-kops")
+        await user.press("enter", then="Files written")
+    monkeypatch.setattr(app, "run", WizardResult)
+    for is_terminal in (False, True):
+        monkeypatch.setattr(WizardContext, "exports_to_terminal", is_terminal)
+        assert (app.run_to_end().design is None) == is_terminal
+    assert capsys.readouterr().err.endswith("./kp-kops/apply.sh --create\n")

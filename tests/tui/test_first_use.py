@@ -143,8 +143,6 @@ async def test_an_export_names_its_steps_its_design_and_its_row(
         await user.wait_for("kp-kops")
         text = await user.press("enter", then="Create the cluster")
         assert "Step 2" not in text
-        folder, *_, command = app.work.storage.describe_written_folder()
-        assert (folder, command) == ("The export is in kp-kops.", "./kp-kops/apply.sh --create")
         assert "Copy block" not in text
         await user.press("s", then="kp  saved")
         await user.press("o", then="export of kp, kp-kops/cluster.design.yaml")

@@ -96,7 +96,7 @@ def _describe_script(deployment: Deployment, own: TargetInstructions) -> Iterato
     yield from _describe_needs(deployment)
     yield from own.needs
     for note in describe_private_endpoint(deployment.design):
-        yield f"{note} If {APPLY_SCRIPT} stops for that reason, run it there without --create."
+        yield f"{APPLY_SCRIPT} stops where it cannot reach the cluster. {note}"
     yield from _describe_alerts(deployment)
     yield CREATE_COMMAND
     yield (

@@ -70,7 +70,7 @@ def describe_deployment(draft: KubeadmDraft) -> Deployment:
     )
 
 
-def _describe_creation(design: Design) -> Iterator[str]:
+def _describe_creation() -> Iterator[str]:
     yield (
         "If the deployment fails, delete the stack and run ./apply.sh --create again. The README's "
         'section "Tear down" has the commands. To find the cause, deploy the template yourself '
@@ -159,7 +159,7 @@ def build_header(
     purpose, *validation = _describe_purpose_and_validation()
     own = TargetInstructions(
         title=[*build_title(draft, f"Cluster {draft.design.name} (kubeadm)"), "", purpose],
-        create=list(_describe_creation(draft.design)),
+        create=list(_describe_creation()),
         create_from_file=[
             purpose,
             *describe_template_bucket(draft.design.placement.region, inline=inline),
