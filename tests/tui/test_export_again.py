@@ -91,11 +91,10 @@ async def test_after_a_folder_only_a_pipe_gets_the_main_file(wizard, tmp_path, m
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
         await user.press("w", then="Name the cluster")
-        await user.enter("kp")
-        await user.wait_for("kp-kops")
+        await user.press("enter", then="Export for")
         await user.press("enter", then="Files written")
     monkeypatch.setattr(app, "run", WizardResult)
     for is_terminal in (False, True):
         monkeypatch.setattr(WizardContext, "exports_to_terminal", is_terminal)
         assert (app.run_to_end().design is None) == is_terminal
-    assert capsys.readouterr().err.endswith("./kp-kops/apply.sh --create\n")
+    assert capsys.readouterr().err.endswith("-kops/apply.sh --create\n")

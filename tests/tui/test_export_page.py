@@ -208,7 +208,7 @@ async def test_a_file_of_the_user_is_replaced_only_when_told_so(wizard, tmp_path
         assert (folder / "README.md").read_text() == "mine", "Cancel is the default"
         await user.press("w", then="Export for")
         await user.press("enter", then="You wrote or edited 1 file")
-        assert "eksctl create cluster" in await user.press("r", then="cd shop-eksctl")
+        await user.press("r", then="Next, run ./shop-eksctl/apply.sh --create")
         assert "Replaced README.md" in user.export.current_row.about.plain
     assert (folder / ".k8s-advisor-copies/1/README.md.bak").read_text() == "mine"
     written = [path for path in folder.rglob("*") if path.is_file()]

@@ -95,6 +95,7 @@ def _describe_script(deployment: Deployment, own: TargetInstructions) -> Iterato
     yield CREATE_HEADING
     yield from _describe_needs(deployment)
     yield from own.needs
+    yield from deployment.network_step.explanation if deployment.network_step else ()
     for note in describe_private_endpoint(deployment.design):
         yield f"{APPLY_SCRIPT} stops where it cannot reach the cluster. {note}"
     yield from _describe_alerts(deployment)
@@ -107,7 +108,6 @@ def _describe_script(deployment: Deployment, own: TargetInstructions) -> Iterato
     yield from own.after_install
     yield DETAILS_HEADING
     yield from _describe_preparation(deployment)
-    yield from deployment.network_step.explanation if deployment.network_step else ()
     yield from own.create
     yield from _describe_addons(deployment)
     yield _describe_smoke_test(deployment)
