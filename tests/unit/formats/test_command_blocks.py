@@ -4,8 +4,12 @@ import subprocess
 
 import pytest
 
+from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.steps.blocks import list_pasted_lines
+from advisor.formats.steps.calls import call_program
 from advisor.formats.steps.command_blocks import format_block, format_steps
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Procedure, Resource, Step
 
 
 def run(lines):
@@ -34,3 +38,26 @@ def test_prose_separates_blocks():
         "  a &&", "  b", "", "Continue only if that block succeeded.", "Review it:", "", "  c", "",
         "Done.",
     ]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("error", "if_present", "if_missing"),
+    [
+        ("", "ran\nnext\n", "next\n"),
+        ("(ValidationError): Stack with id a does not exist", "next\n", "ran\nnext\n"),
+        ("(ExpiredToken): The security token included in the request is expired", "", ""),
+        ("Error loading SSO Token: Token for acme does not exist", "", ""),
+        ("aws: command not found", "", ""),
+    ],
+)
+def test_a_failed_lookup_is_not_a_missing_subject(error, if_present, if_missing):
+    aws = (
+        f"aws() {{ echo '{error}' >&2; return 254; }}"
+        if error
+        else "aws() { echo CREATE_COMPLETE; }"
+    )
+    check = Stack("a", ()).call_function("stack_exists")
+    for deletes, expected in ((Resource("stack", "a"), if_present), (None, if_missing)):
+        step = Step("Run", [call_program("echo", "ran")], check=check, deletes=deletes)
+        result = run([aws, *format_block([*list_pasted_lines(Procedure([step])), "echo next"])])
+        assert (result.stdout, result.stderr.strip()) == (expected, "" if expected else error)

@@ -101,7 +101,7 @@ def test_a_new_vpc_with_external_egress_is_connected_before_nodes_join(target, l
     design = paths.replace(build_design("private-only", target), changes)
     exported = export(target, design, bundled())
     step = "add a default route" if target == "eksctl" else "Create and connect the VPC first"
-    before, _ = re.split(r"Step 2: |\./apply\.sh --create", " ".join(exported.header))
+    before, _ = re.split(r"Step 2: |\./apply\.sh --create", " ".join(exported.header), maxsplit=1)
     assert step in before
     assert re.search("cannot be deployed alone|connect the VPC", " ".join(exported.file_steps))
     text, is_used = "".join(list_texts(exported).values()), layout == "compact"
