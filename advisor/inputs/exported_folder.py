@@ -58,7 +58,7 @@ class ExportedFolder:
 
     def cache_key(self) -> tuple[str | bytes, ...]:
         """Return everything about the folder that can affect a result."""
-        edits = (*self.edited_files, *self.edited_data.values())
+        edits: tuple[str | bytes, ...] = (*self.edited_files, *self.edited_data.values())
         return (repr(self.record), str(self.is_merged), self.design_data or b"", *edits)
 
     def has_generated(self, file: Path) -> bool:

@@ -116,3 +116,13 @@ def test_an_earlier_record_tells_formatting_from_edits(run):
     main.write_text(text)
     assert '"workers" goes from 6 to 9 nodes' in export_preset(run, "eksctl", "eks-standard", more)
     assert (FOLDER / ".gitattributes").read_text() == "ours"
+
+
+def test_access_is_revoked_while_an_addon_has_no_release(tmp_path):
+    role = {"arn": "arn:aws:iam::111122223333:role/auditor", "permissions": "view"}
+    for changes in ({"identity.roles": [role]}, {"kubernetes.version": "1.37"}):
+        design = answer_preset("ha-kops", {"provisioner.version": "1.37"} | changes)
+        update_export_directory(export("kops", design, bundled()), tmp_path, bundled())
+    script = (tmp_path / "addons/install.sh").read_text()
+    assert "\n  remove_retired_access\n" in script
+    assert "save_inventory" not in script
