@@ -4,7 +4,7 @@ The commands are joined with ``&&``. ``set -e`` would close the user's shell, an
 lose the variables that later blocks need. A block has no comments, because an interactive zsh
 passes them to the command as arguments.
 
-Each command must itself fail if any part of it does. One that has ``;`` or ``||`` needs braces.
+Each command must itself fail if any part of it does.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import groupby
 from typing import Final
 
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.lines import Command, group_command
 from advisor.formats.steps.summary import ListedStep
 
 CONTINUE_ON_SUCCESS: Final = "Continue only if that block succeeded."
@@ -22,7 +22,7 @@ _MAIN_COMMAND_INDENT: Final = " " * 5
 
 def format_block(commands: Iterable[str], indent: str = "") -> list[str]:
     """Return the lines of one block."""
-    text = " &&\n".join(commands)
+    text = " &&\n".join(map(group_command, commands))
     return [indent + line for line in text.split("\n")] if text else []
 
 

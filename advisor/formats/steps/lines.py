@@ -25,3 +25,15 @@ class Heading(str):
     """The title of a section in an export header."""
 
     __slots__ = ()
+
+
+def group_command(command: str) -> str:
+    """Return ``command`` so that no part of it runs after a failure earlier in an ``&&`` list.
+
+    A plug-in's command can be a list. One that was made from a step or a library never is.
+    """
+    is_from_step = isinstance(command, Command) and command.step is not None
+    is_definition = command.partition(" ")[0].endswith("()")
+    if is_from_step or is_definition or "\n" in command:
+        return command
+    return f"{{ {command}; }}" if ";" in command or "||" in command else command

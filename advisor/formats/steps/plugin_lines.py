@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import takewhile
 
 from advisor.formats.steps.calls import Call, Expansion, call_program
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.lines import Command, group_command
 from advisor.formats.steps.step import Consent, Notice, Procedure, Prose, Step
 
 
@@ -20,5 +20,5 @@ def convert_lines(lines: Sequence[str]) -> Procedure:
 
 def _convert_line(line: str) -> Call | Prose:
     if isinstance(line, Command):
-        return call_program(Expansion(line))
+        return call_program(Expansion(group_command(line)))
     return Prose(line, Consent.PERSON)

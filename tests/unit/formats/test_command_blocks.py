@@ -20,7 +20,10 @@ def run(lines):
 @pytest.mark.parametrize(
     "command",
     [
-        "{ false || echo a; }",
+        "false || echo a",
+        "echo a; echo b",
+        "if true; then echo a; fi; echo b",
+        "(false || echo a) && { false || echo b; }",
         "if true; then\n  echo a\nfi",
         "echo 'a &&  b; c' && echo d",
     ],
