@@ -219,7 +219,8 @@ def _attempt(test: _Lambda, element: Any) -> object:
     except BudgetExceeded:
         raise
     except Exception as error:  # noqa: BLE001 - in CEL an error is a value
-        return error
+        # The traceback would form a reference cycle that keeps every caller's variables alive.
+        return error.with_traceback(None)
 
 
 _NAMES: Final = {

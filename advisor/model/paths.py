@@ -149,7 +149,7 @@ def _set_child(node: Any, step: Step, value: Any, path: str) -> None:
 
 def _get_child(value: Any, step: Step, path: str) -> Any:
     if isinstance(value, BaseModel):
-        if step in type(value).model_fields:
+        if step in value.__pydantic_fields__:  # model_fields is a slow property
             return getattr(value, str(step))
     elif isinstance(value, Mapping):
         if step in value:

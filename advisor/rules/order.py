@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 from itertools import groupby
@@ -52,21 +53,18 @@ def _rank_finding(finding: Finding) -> tuple[int, bool, int]:
 
 def _defer_consequences(findings: Sequence[Finding]) -> Iterator[Finding]:
     """Yield ``findings`` in order, except that each waits until its causes have been yielded."""
-    present = {name for finding in findings for name in finding.ids}
-    causations = [row for row in load_causations() if not row.causes.isdisjoint(present)]
-    if not causations:
-        yield from findings
-        return
-    waiting = list(findings)
-    while waiting:
-        present = {name for finding in waiting for name in finding.ids}
-        causations = [row for row in causations if not row.causes.isdisjoint(present)]
+    present = Counter(name for finding in findings for name in finding.ids)
+    waiting, causations = list(findings), list(load_causations())
+    while causations := [row for row in causations if any(map(present.get, row.causes))]:
         ready = (
             position
             for position, finding in enumerate(waiting)
             if not any(_is_consequence(finding, row) for row in causations)
         )
-        yield waiting.pop(next(ready, 0))
+        first = waiting.pop(next(ready, 0))
+        present.subtract(first.ids)
+        yield first
+    yield from waiting
 
 
 def _is_consequence(finding: Finding, causation: Causation) -> bool:
