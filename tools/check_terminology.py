@@ -51,7 +51,8 @@ _PATTERNS = {
     re.compile(rf"(?<![\w/.-])(?:{phrase})(?![\w/-])", re.IGNORECASE): term
     for phrase, term in REPLACEMENTS.items()
 }
-_ANY_PHRASE = re.compile(rf"\b(?:{'|'.join(REPLACEMENTS)})\b", re.IGNORECASE)
+# For lowercase text: with IGNORECASE, the search cannot skip a phrase by its first letter.
+_ANY_PHRASE = re.compile(rf"\b(?=[a-z])(?:{'|'.join(REPLACEMENTS).lower()})\b")
 _TEST_NAME = re.compile(r"\s*(?:async )?def test_(\w+)")
 _LINE_BREAK_AFTER_AUTO = re.compile(r'Auto "?\n\s*(?:# |f?")?Scaling')
 
@@ -60,7 +61,7 @@ def find_problems(text: str) -> Iterator[tuple[int, str]]:
     """Yield the line number and a message for each rejected phrase in ``text``."""
     lines = _LINE_BREAK_AFTER_AUTO.sub("\nAuto Scaling", text).split("\n")
     for number, line in enumerate(lines, start=1):
-        if _ANY_PHRASE.search(line) and not line.endswith(EXEMPT_LINE):
+        if _ANY_PHRASE.search(line.lower()) and not line.endswith(EXEMPT_LINE):
             for pattern, term in _PATTERNS.items():
                 if match := pattern.search(line):
                     yield number, f'replace "{match[0]}" with {term}'

@@ -109,10 +109,9 @@ asyncio.run(main())
 
 @pytest.fixture
 def tree(tmp_path: Path) -> Path:
-    """A copy of what the program is made of."""
+    """A copy of what the program is made of, with the bytecode, which an edit makes stale."""
     for folder in ("advisor", "data", "rules"):
-        ignored = shutil.ignore_patterns("__pycache__")
-        shutil.copytree(ROOT / folder, tmp_path / folder, ignore=ignored)
+        shutil.copytree(ROOT / folder, tmp_path / folder)
     return tmp_path
 
 
