@@ -22,6 +22,7 @@ pytest_plugins = [
     "tests.support.cpu_times",
     "tests.support.failure_names",
     "tests.support.selection",
+    "tests.support.shared_rewriting",
 ]
 
 # Set on import, so that it also holds during collection, in shared fixtures and in subprocesses.

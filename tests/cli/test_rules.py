@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from advisor.actions.rules.examples import RuleTestResult, RuleTestRunner
 from advisor.rules.rule_file import build_rule_json_schema
 from tests.cli.conftest import Run
 
@@ -101,7 +102,13 @@ def test_a_rule_by_name_is_tried(run: Run) -> None:
 
 
 @pytest.mark.slow
-def test_stats(run: Run) -> None:
+def test_stats(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+    def fail_one_rule(_runner, rule, examples) -> RuleTestResult:
+        return RuleTestResult(rule, len(examples), ("fails",) if rule.id == "NET-021" else ())
+
+    # tests/rules/test_rule_files.py runs this method on every rule.
+    monkeypatch.setattr(RuleTestRunner, "run_rule_tests", fail_one_rule)
     stats = json.loads(run("rules", "stats", "--format", "json").out)
     assert stats["rules"] >= 160
-    assert stats["with_source_and_date"] == stats["passing"] == stats["rules"]
+    assert stats["with_source_and_date"] == stats["passing"] + 1 == stats["rules"]
+    assert stats["examples"] >= 2 * stats["rules"]
