@@ -11,7 +11,6 @@ import json
 import subprocess
 from collections import Counter
 from collections.abc import Iterator
-from concurrent.futures import ProcessPoolExecutor
 from functools import cache
 from itertools import islice
 from pathlib import Path
@@ -51,7 +50,6 @@ LINTED_COUNT = sample_size("DESIGNS", default=2, full=COUNT)
 """cfn-lint takes over a second for each, and test_random_designs.py gives it more."""
 
 PRESETS = [name for name in presets.names() if presets.load(name).control_plane.managed]
-WORKERS = 2
 
 SPLIT = {"half spot"}
 """A managed group partly on spot becomes two, which a rule calls an error."""
@@ -88,10 +86,7 @@ def _exports() -> dict[str, Export]:
 def test_cfn_lint_finds_nothing() -> None:
     assert len(_exports()) > COUNT
     names = list(_exports())[: len(PRESETS) + len(VARIANTS) + LINTED_COUNT]
-    texts = [_exports()[name].text for name in names]
-    regions = [get_region(_exports()[name]) for name in names]
-    with ProcessPoolExecutor(WORKERS) as pool:
-        found = dict(zip(names, pool.map(cfn_lint, texts, regions), strict=True))
+    found = {name: cfn_lint(_exports()[name].text, get_region(_exports()[name])) for name in names}
     assert {name: lines for name, lines in found.items() if lines} == {}
 
 

@@ -94,20 +94,21 @@ def verdicts(manifests: dict[str, Manifests], tmp_path_factory: pytest.TempPathF
     folder = tmp_path_factory.mktemp("kops-checks")
     oracle = build_oracle(f"kops-{select_kops_release()}")
     module = str(locate_kops_source(select_kops_release()))
-    names = list(manifests)
+    texts = {name: text(documents) for name, documents in manifests.items()}
+    names_by_text = {written: name for name, written in texts.items()}  # checks share examples
+    names = list(names_by_text.values())
     shares = [names[i::SIDE_BY_SIDE] for i in range(SIDE_BY_SIDE)]
     folders = []
     for i, share in enumerate(shares):
         folders.append(folder / f"share-{i}")
         folders[i].mkdir()
         for name in share:
-            (folders[i] / f"{name}.yaml").write_text(text(manifests[name]), encoding="utf-8")
+            (folders[i] / f"{name}.yaml").write_text(texts[name], encoding="utf-8")
     found: dict[str, Mapping[str, Any]] = {}
     with ThreadPoolExecutor(SIDE_BY_SIDE) as pool:
         for lines in pool.map(partial(_run_oracle, oracle, module), folders):
             found |= {line["file"].removesuffix(".yaml"): line for line in lines}
-    assert found.keys() == manifests.keys()
-    return found
+    return {name: found[names_by_text[written]] for name, written in texts.items()}
 
 
 def _run_oracle(oracle: Path, module: str, given: Path) -> list[dict[str, Any]]:

@@ -8,7 +8,7 @@ import re
 import shlex
 import subprocess
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, Final
@@ -34,6 +34,17 @@ provider "aws" {
   }
 }
 """
+_PROVIDER_ADDRESS: Final = "registry.opentofu.org/hashicorp/aws"
+_COMMANDS_WITH_PROVIDER: Final = ("plan", "apply", "show")
+"""``init`` is not among them, so it still checks the provider's version against the module."""
+_SILENCED_LOGS: Final = (
+    "SDK",
+    "SDK_PROTO",
+    "SDK_FRAMEWORK",
+    "SDK_HELPER_SCHEMA",
+    "SDK_MUX",
+    "PROVIDER_AWS",
+)
 _COMMENT: Final = re.compile(r"^ *#.*\n| +# .*", re.MULTILINE)
 
 
@@ -43,6 +54,8 @@ class OpenTofu:
     def __init__(self, home: Path, aws_url: str) -> None:
         self.aws_url = aws_url
         self._program = require_program("tofu")
+        self._provider = ExitStack()
+        self._provider_variables: dict[str, str] = {}
         self._environment = {
             "PATH": os.defpath,
             "HOME": str(home),
@@ -60,12 +73,30 @@ class OpenTofu:
             "HTTPS_PROXY": aws_url,
             # Loading the provider's schema is mostly garbage collection at Go's default.
             "GOGC": "400",
+            # The provider would otherwise format a trace of every call, which nothing reads.
+            **{f"TF_LOG_{name}": "off" for name in _SILENCED_LOGS},
             **{f"TF_VAR_{name}": value for name, value in _REQUIRED_VARIABLES.items()},
         }
 
     def sign_in(self, key: str = "testing", secret: str = "testing") -> None:
         """Use other credentials of the mock, such as those of a role's session."""
         self._environment |= {"AWS_ACCESS_KEY_ID": key, "AWS_SECRET_ACCESS_KEY": secret}
+        self.close()  # the provider reads the credentials from its environment
+
+    def close(self) -> None:
+        """Stop the provider. The next command that needs it starts another."""
+        self._provider.close()
+        self._provider_variables = {}
+
+    def _prepare_environment(self, root: Path, command: str) -> dict[str, str]:
+        # A process of the provider holds one configuration at a time.
+        if command not in _COMMANDS_WITH_PROVIDER or _count_provider_blocks(root) > 1:
+            return self._environment
+        if not self._provider_variables:
+            self._provider_variables = self._provider.enter_context(
+                _run_provider(self._environment)
+            )
+        return self._environment | self._provider_variables
 
     def run(
         self,
@@ -79,7 +110,7 @@ class OpenTofu:
         done = subprocess.run(
             [self._program, *command.split(), "-no-color", *arguments],
             cwd=root,
-            env=self._environment,
+            env=self._prepare_environment(root, command),
             input=stdin,
             capture_output=True,
             text=True,
@@ -135,18 +166,53 @@ class OpenTofu:
 def run_opentofu() -> Iterator[OpenTofu]:
     """Yield OpenTofu connected to a new, empty mock account."""
     require_program("tofu")
-    with TemporaryDirectory(prefix="opentofu-") as home, run_mock_aws() as url:
-        yield OpenTofu(Path(home), url)
+    with (
+        TemporaryDirectory(prefix="opentofu-") as home,
+        run_mock_aws() as url,
+        closing(OpenTofu(Path(home), url)) as tofu,
+    ):
+        yield tofu
+
+
+@contextmanager
+def _run_provider(environment: dict[str, str]) -> Iterator[dict[str, str]]:
+    """Start the AWS provider, and yield the variables that make ``tofu`` use this process.
+
+    Each command would otherwise start it several times.
+    """
+    with subprocess.Popen(
+        [_locate_provider(), "-debug"],
+        env=environment | {"TMPDIR": environment["HOME"]},  # for its socket
+        stdout=subprocess.PIPE,
+        stderr=subprocess.DEVNULL,
+        text=True,
+    ) as provider:
+        try:
+            line = next((each for each in provider.stdout if "TF_REATTACH_PROVIDERS=" in each), "")
+            assert line, f"The AWS provider did not start. Try: {_locate_provider()} -debug"
+            (connection,) = json.loads(line.split("'")[1]).values()
+            yield {"TF_REATTACH_PROVIDERS": json.dumps({_PROVIDER_ADDRESS: connection})}
+        finally:
+            provider.kill()
+
+
+def _count_provider_blocks(root: Path) -> int:
+    """Count those of the root module. No test has a module that configures its own provider."""
+    return sum(file.read_text("utf-8").count('provider "aws"') for file in root.glob("*.tf"))
+
+
+def _locate_provider() -> Path:
+    pattern = "plugins/*/hashicorp/aws/*/*/terraform-provider-aws*"
+    provider = next(opentofu_prefix().glob(pattern), None)
+    assert provider, f"{opentofu_prefix()} has no AWS provider. Install it with: make opentofu"
+    return provider
 
 
 def _write_mirror(home: Path) -> Path:
     """Create a provider mirror; return a CLI configuration that installs from it alone."""
-    pattern = "plugins/*/hashicorp/aws/*/*/terraform-provider-aws*"
-    provider = next(opentofu_prefix().glob(pattern), None)
-    assert provider, f"{opentofu_prefix()} has no AWS provider. Install it with: make opentofu"
-    mirror = home / "mirror"
+    provider, mirror = _locate_provider(), home / "mirror"
     # OpenTofu hashes the mirrored file on every command, and the provider is 1.3 GB.
-    launcher = mirror.joinpath("registry.opentofu.org/hashicorp/aws", *provider.parts[-3:])
+    launcher = mirror.joinpath(_PROVIDER_ADDRESS, *provider.parts[-3:])
     launcher.parent.mkdir(parents=True)
     launcher.write_text(f'#!/bin/sh\nexec {shlex.quote(str(provider))} "$@"\n', "utf-8")
     launcher.chmod(0o755)

@@ -11,7 +11,6 @@ import re
 import subprocess
 from collections import Counter
 from collections.abc import Callable, Mapping
-from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
@@ -205,11 +204,10 @@ def _filled_in(text: str) -> str:
 def cloudformation(exports: Mapping[str, Export], folder: Path) -> dict[str, Verdict]:
     """cfn-lint, and for stacks of EKS what AWS refuses beyond it; no files are needed."""
     del folder
-    texts = {name: export.text for name, export in exports.items()}
-    regions = map(get_region, exports.values())
-    with ProcessPoolExecutor(2) as pool:
-        linted = dict(zip(texts, pool.map(cfn_lint, texts.values(), regions), strict=True))
-    return {name: _of_template(text, linted[name]) for name, text in texts.items()}
+    return {
+        name: _of_template(export.text, cfn_lint(export.text, get_region(export)))
+        for name, export in exports.items()
+    }
 
 
 def _of_template(text: str, found: list[str]) -> Verdict:
@@ -227,6 +225,11 @@ def get_region(export: Export) -> str:
 
 def cfn_lint(text: str, region: str = "eu-central-1") -> list[str]:
     """What cfn-lint says to a template in a Region, warnings and advice included."""
+    return list(_lint_once(text, region))
+
+
+@cache  # the exports of a design share their smaller stacks
+def _lint_once(text: str, region: str) -> list[str]:
     from cfnlint.decode.decode import decode_str
 
     template, mistakes = decode_str(text)
