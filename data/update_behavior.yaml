@@ -24,7 +24,7 @@ sources:
   eksctl-commands: eksctl 0.230, pkg/ctl, pkg/actions/automode, and "Nodegroup immutability" in userdocs/src/usage/nodegroups.md
   eksctl-user-data: eksctl 0.215, pkg/nodebootstrap/al2023.go and userdata.go
   kops-nodeup: kops 1.37, NewConfig in pkg/apis/nodeup/config.go, whose hash is in each launch template
-  kops-release: kops, pkg/model/resources/nodeup.go, which puts the URL and hash of the release's nodeup in the user data
+  kops-release: kops 1.37, pkg/model/resources/nodeup.go, which puts the URL and hash of the release's nodeup in the user data
   kops-addons: kops 1.37, NeedsRollingUpdate in upup/pkg/fi/cloudup/bootstrapchannelbuilder
   kops-network: kops 1.37, pkg/model/awsmodel/network.go
   kops-validation: kops 1.37, pkg/apis/kops/validation/cluster.go and upup/pkg/fi/cloudup/awstasks/ebsvolume.go
