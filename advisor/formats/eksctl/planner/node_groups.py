@@ -51,7 +51,7 @@ def create_node_groups(groups: Sequence[ConfiguredGroup]) -> Iterator[Call]:
 
 
 def _add_node_groups(groups: Iterable[ConfiguredGroup]) -> Iterator[Step]:
-    """With a step for each family, a later one restores no group that was removed by hand."""
+    """With a step for each family, a later one restores no group that was removed manually."""
     for _, members in groupby(groups, lambda group: get_family_name(group.name)):
         family = list(members)
         names = [group.name for group in family]
