@@ -2,22 +2,27 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from advisor.catalog import Catalog
 from advisor.formats.aws.writing.api_access import describe_api_host
+from advisor.formats.capa.planner.resources import ensure_encryption_key
 from advisor.formats.capa.planner.steps import ClusterState, plan_steps
 from advisor.formats.capa.planner.worker_groups import (
     Documents,
     WorkerGroup,
     identify,
+    list_namespace_options,
     list_worker_groups,
 )
+from advisor.formats.capa.self_managed import ENCRYPTION_KEY
 from advisor.formats.editing.rollout import EditedFiles, Rollout, reject_templates
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.node_replacement import changes_pod_addresses
-from advisor.formats.steps.step import Procedure
+from advisor.formats.reader_context import get_nested, list_nested_mappings
+from advisor.formats.steps.step import Procedure, Step
 from advisor.model.text import printable
 
 
@@ -38,9 +43,30 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
         changes_pod_addresses=changes_pod_addresses(transition),
     )
     plan = plan_edit(before, state, transition.catalog)
-    return Rollout.from_procedure(
-        Procedure([*plan.apply, *plan.clean_up], plan.notes, plan.variables)
+    # A key that a running cluster uses must be restored, and not generated again.
+    keys = () if transition.before.security.secrets_encryption else _create_keys(before, after)
+    procedure = Procedure([*keys, *plan.apply, *plan.clean_up], plan.notes, plan.variables)
+    return Rollout.from_procedure(procedure)._replace(undrained_groups=tuple(plan.undrained_groups))
+
+
+def _create_keys(before: Documents, after: Documents) -> Iterator[Step]:
+    """A new control plane node waits for the Secret that has its encryption config."""
+    cluster = dict(map(identify, after)).get("Cluster", "")
+    for secret in sorted(_list_key_secrets(after) - _list_key_secrets(before)):
+        yield ensure_encryption_key(secret, cluster, *list_namespace_options(after))
+
+
+def _list_key_secrets(documents: Documents) -> set[str]:
+    secrets = (
+        get_nested(file, "contentFrom", "secret")
+        for document in documents
+        for file in list_nested_mappings(get_nested(document, "spec", "kubeadmConfigSpec"), "files")
     )
+    return {
+        str(get_nested(each, "name"))
+        for each in secrets
+        if get_nested(each, "key") == ENCRYPTION_KEY
+    }
 
 
 def plan_edit(before: Documents, state: ClusterState, catalog: Catalog) -> ChangePlan:

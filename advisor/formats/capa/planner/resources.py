@@ -109,13 +109,17 @@ def create_key_alias(draft: CapaDraft) -> Iterator[Step]:
 def create_encryption_secret(draft: CapaDraft) -> Iterator[Step]:
     """Yield the step that stores any key for Secrets in the management cluster."""
     if draft.design.security.secrets_encryption and not is_eks(draft.design):
-        secret = self_managed.get_encryption_secret_name(draft)
-        yield Step(
-            "Create the encryption key for Secrets",
-            generate_encryption_key(secret, draft.cluster),
-            "kubectl create secret",
-            check=_look_for("(NotFound)", "kubectl", "get", "secret", secret),
-        )
+        yield ensure_encryption_key(self_managed.get_encryption_secret_name(draft), draft.cluster)
+
+
+def ensure_encryption_key(secret: str, cluster: str, *options: str) -> Step:
+    """Return the step that creates ``secret`` if it is missing. ``options`` set its namespace."""
+    return Step(
+        "Create the encryption key for Secrets",
+        [call.extend(*options) for call in generate_encryption_key(secret, cluster)],
+        "kubectl create secret",
+        check=_look_for("(NotFound)", "kubectl", "get", "secret", secret, *options),
+    )
 
 
 def generate_encryption_key(secret: str, cluster: str) -> list[Call]:
