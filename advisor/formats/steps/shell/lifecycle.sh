@@ -19,10 +19,15 @@ read_mark() {
   IS_MARK_UNKNOWN=yes
 }
 
+put_mark() { call_mark put --type String --value "$@" >/dev/null; }
+
+# An earlier attempt can have left a mark. AWS rejects --overwrite together with tags.
 mark_creation() {
+  local is_new
   [ -n "$CREATE" ] || return 0
-  is_found ParameterNotFound call_mark delete >/dev/null || return
-  call_mark put --type String --value "$REVISION" ${TAG_LIST:+--tags "${TAG_LIST[@]}"} >/dev/null
+  is_new=$(is_found ParameterAlreadyExists \
+    put_mark "$REVISION" ${TAG_LIST:+--tags "${TAG_LIST[@]}"}) || return
+  [ "$is_new" = yes ] || put_mark "$REVISION" --overwrite
 }
 
 call_receipts() {
@@ -136,7 +141,8 @@ read_cluster() {
   [ -z "$CREATE" ] || abort "$CLUSTER exists already. To resume or change it, omit --create."
   read_receipts 2>/dev/null || read_receipts
   has_receipt finished || read_mark
-  [ -z "$NEEDS_NEW_CLUSTER" ] || [ "$MARK" = "$REVISION" ] ||
+  # Only the cluster that such an export created has this receipt.
+  [ -z "$NEEDS_NEW_CLUSTER" ] || is_applied "$NEEDS_NEW_CLUSTER" ||
     abort 'This export needs a new cluster, so nothing was changed. See README.md.'
   is_creating || inspect_cluster || abort_step
 }
@@ -171,7 +177,7 @@ start_run() {
   if [ "$MARK" = "$REVISION" ]; then
     LAST_KEYS=${KEYS#finished}
   elif is_creating; then
-    call_mark put --type String --value edited --overwrite >/dev/null || abort_step
+    put_mark edited --overwrite || abort_step
   fi
 }
 
@@ -191,7 +197,7 @@ apply_steps() {
   reset_state
   parse_options "$@"
   MARK_NAME=/k8s-advisor/$CLUSTER/unfinished-creation MARK=${CREATE:+$REVISION} IS_MARK_UNKNOWN=''
-  KEYS=finished LAST_KEYS='' RECEIPTS='' HAS_RECEIPTS='' IS_CONNECTED=''
+  KEYS="finished $NEEDS_NEW_CLUSTER" LAST_KEYS='' RECEIPTS='' HAS_RECEIPTS='' IS_CONNECTED=''
   [ "$GOAL" != list ] || { walk_steps list && exit; }
   # This collects the keys, also those of the steps that a creation leaves out.
   MARK='' OPENING='' walk_steps list >/dev/null

@@ -16,7 +16,10 @@ aws() {
   log_call aws "$@" || return
   case $2 in
     get-caller-identity) echo 111122223333 ;;
-    put-parameter) [[ ! -s $STATE/mark || $* == *--overwrite* ]] && echo "${10}" >"$STATE/mark" ;;
+    put-parameter)
+      [[ ! -s $STATE/mark || $* == *--overwrite* ]] && echo "${10}" >"$STATE/mark" && return
+      echo ParameterAlreadyExists >&2 && return 254
+      ;;
     *)
       [ -s "$STATE/mark" ] || { echo ParameterNotFound >&2 && return 254; }
       if [ "$2" = get-parameter ]; then print_file mark; else : >"$STATE/mark"; fi

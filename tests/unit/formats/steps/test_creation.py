@@ -19,9 +19,9 @@ def test_create_rejects_an_existing_cluster(earlier):
     assert (run.result, "omit --create" in run.output) == (("", 1), True)
 
 
-@pytest.mark.parametrize("failing", ["has cluster", "delete-parameter", "put-parameter"])
+@pytest.mark.parametrize("failing", ["has cluster", "put-parameter", "--overwrite"])
 def test_nothing_is_created_after_a_failed_lookup_or_without_the_mark(empty, failing):
-    assert empty.export(*STEPS).apply("--create", FAILING=failing) == ("", 1)
+    assert empty.set(mark="old").export(*STEPS).apply("--create", FAILING=failing) == ("", 1)
 
 
 def test_the_plan_of_a_creation_writes_no_mark(empty):
@@ -98,3 +98,9 @@ def test_an_export_that_needs_a_new_cluster_changes_no_existing_one(running):
 def test_such_an_export_resumes_only_its_own_creation(empty, created_with, result):
     empty.export(*STEPS, new_cluster=created_with).apply("--create", FAILING="+key")
     assert empty.export(*STEPS, new_cluster="CIDR").apply() == result
+
+
+@pytest.mark.parametrize(("reasons", "result"), [("CIDR", ("change z", 0)), ("CNI", ("", 1))])
+def test_such_an_export_changes_the_cluster_that_it_created(empty, reasons, result):
+    empty.export(*STEPS, new_cluster="CIDR").apply("--create")
+    assert empty.export(*STEPS, new_cluster=reasons).apply() == result
