@@ -127,7 +127,7 @@ def test_new_cluster_is_written_with_a_warning_and_copies(tmp_path, target):
         assert "network.vpc_cidr: 10.0.0.0/16 -> 10.9.0.0/16" in output
         assert readme.split("\n")[2] == "## New cluster needed"
         assert "--plan" not in output + readme
-        assert "NEEDS_NEW_CLUSTER=yes" in read_steps(tmp_path)
+        assert "NEEDS_NEW_CLUSTER=new-" in read_steps(tmp_path)
         assert (tmp_path / "change.sh").read_text().endswith("exit 1\n")
     assert (tmp_path / COPIES_FOLDER / "1/README.md.bak").read_text() == earlier
     (tmp_path / NEW_CLUSTER_FILE).unlink()

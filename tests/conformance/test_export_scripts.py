@@ -66,7 +66,7 @@ def folder(tmp_path: Path) -> ExportedFolder:
 
 
 @pytest.mark.needs("shellcheck")
-@pytest.mark.parametrize(("name", "target"), CASES if FULL else CASES[1::2])
+@pytest.mark.parametrize(("name", "target"), CASES if FULL else (CASES[0], *CASES[1::2]))
 def test_shellcheck_finds_nothing(tmp_path: Path, name: str, target: str) -> None:
     path = ExportedFolder(tmp_path, target, answer_preset(name)).path
     command = [require_program("shellcheck"), "--external-sources", *path.rglob("*.sh")]

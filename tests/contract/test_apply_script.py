@@ -16,6 +16,7 @@ from tests.support.fake_tools.eksctl import STAGES
 from tests.support.fake_tools.node_groups import USER_KUBECONFIG, NodeGroup
 from tests.support.fake_tools.toolbox import ScriptRun
 from tests.support.field_edits import WORKERS, build_cluster
+from tests.support.formatters import reformat_folder
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs("kubectl")]
 
@@ -242,7 +243,8 @@ def test_a_half_failed_creation_resumes_or_says_what_to_delete(travel, target, s
     assert not (folder.account.cluster and folder.account.cluster.is_public)
     run = resume(folder)
     if stage in STOPS or target == "cloudformation":
-        assert (run.code, "delete" in run.output[-600:].lower()) == (1, True), run.output
+        assert run.code == 1
+        assert re.search("delete[ -](cluster|stack|the stack)|remove the group", run.output)
         return
     assert run.code == 0, run.output
     assert folder.read_state() == state
@@ -255,6 +257,7 @@ def test_a_creation_that_is_resumed_with_a_later_export_ends_as_that(
     travel, tmp_path, target, stop
 ):
     first = AppliedFolder(tmp_path, target, build_design(target))
+    reformat_folder(first.path)
     failure = {"FAKE_FAILURE": "install.sh"}
     if stop == "early" and target != "cloudformation":
         failure = {"FAKE_STAGE": "access entries", "FAKE_QUOTA": "VcpuLimitExceeded"}
@@ -264,6 +267,17 @@ def test_a_creation_that_is_resumed_with_a_later_export_ends_as_that(
     folder.apply(REMOVE="yes")
     # The steps that only a change has get their receipts in the next run.
     assert folder.read_state() | {"receipts": []} == state | {"receipts": []}
+
+
+def test_a_new_cluster_rejects_a_fixed_change_that_its_folder_had_before(tmp_path):
+    first, second = ({"network.vpc_cidr": f"10.{number}.0.0/16"} for number in (0, 9))
+    folder = AppliedFolder(tmp_path, "kops", build_design("kops", first))
+    folder.edit(second)
+    folder.edit(first)
+    folder.apply("--create")
+    folder.apply("--plan")
+    folder.edit(second)
+    assert "needs a new cluster" in folder.run("./apply.sh --yes").output
 
 
 def test_the_plan_after_four_edits_has_at_most_six_steps(tmp_path):

@@ -215,7 +215,8 @@ def _plan_update(
         adapted, effects = adapt_export(export, empty, catalog, earlier_reasons, is_first=True)
     export, record, changes = adapted
     fixed = [change.describe() for change in changes.fixed_fields]
-    reasons = tuple(dict.fromkeys((*earlier_reasons, *fixed)))
+    # A repeated change moves to the end, because apply.sh knows a new cluster by this list.
+    reasons = tuple(dict.fromkeys((*(r for r in earlier_reasons if r not in fixed), *fixed)))
     if reasons:
         export = restrict_to_new_cluster(export, reasons)
     files = {file.name: resolve_merge(file, earlier) for file in list_output_files(export, reasons)}

@@ -104,7 +104,9 @@ def render_apply_scripts(
     variables = [
         *assign_variables(procedure, functions + library),
         format_assignment("REVISION", compute_digest([writer.keys, deleted, new_cluster])),
-        format_assignment("NEEDS_NEW_CLUSTER", new_cluster and f"new-{compute_digest(new_cluster)}"),
+        format_assignment(
+            "NEEDS_NEW_CLUSTER", new_cluster and f"new-{compute_digest(new_cluster)}"
+        ),
         format_assignment("CURRENT_RESOURCES", tuple(sorted(map(format_resource_key, current)))),
     ]
     details_header = f"# The settings and the longer steps of {APPLY_SCRIPT}.\n{_SHELLCHECK}"

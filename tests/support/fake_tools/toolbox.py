@@ -154,7 +154,8 @@ class _Server(socketserver.ThreadingTCPServer):
         if (failure and failure in line) or position == str(len(self.calls) - 1):
             if self.settings.get("FAKE_LOST_REPLY"):
                 self._call_tool(tool, call)
-            return 1, "", "Error: injected failure\n"
+            # For k8s-advisor, 1 means findings.
+            return 2 if tool == "k8s-advisor" else 1, "", "Error: injected failure\n"
         return self._call_tool(tool, call)
 
     def _call_tool(self, tool: str, call: Call) -> tuple[int, str, str]:
