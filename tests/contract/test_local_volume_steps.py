@@ -1,6 +1,7 @@
 """No change or upgrade erases the local volumes of all replicas without the user's consent."""
 
 import subprocess
+from dataclasses import replace
 
 import pytest
 
@@ -71,7 +72,7 @@ def list_kops_calls(change, *starts):
 )
 def test_a_tool_that_can_asks_before_and_after_each_group(target, change, command):
     procedure = plan_procedure(target, change)
-    steps = [step for step in procedure.steps if step.consent is Consent.PERSON]
+    steps = [s for s in procedure.steps if s.consent is Consent.PERSON and "olap" not in s.title]
     assert [each.command[: len(command)] for each in steps] == [command] * 3
     for each in steps:
         *_, (before, calls), (after, rest) = split_parts(each.parts)
@@ -82,10 +83,18 @@ def test_a_tool_that_can_asks_before_and_after_each_group(target, change, comman
     assert REQUIRE_CONSENT not in list_change_lines(procedure)
 
 
-def test_kops_leaves_the_groups_out_of_its_other_rolls_and_drains():
-    rolls = list_kops_calls(LARGER, "kops rolling-update", "kops reconcile")
+@pytest.mark.parametrize("change", [LARGER, {}], ids=["an edit", "a newer kops or AMI"])
+def test_kops_leaves_the_groups_out_of_its_other_rolls(change):
+    assert list_kops_calls(change, "kops rolling-update", "kops update")[-1].endswith("--prune")
+    rolls = list_kops_calls(change, "kops rolling-update", "kops reconcile")
     assert [c.count("db-") for c in rolls if "--instance-group" in c] == [0, 0, 1, 1, 1]
     assert len(rolls) == 5
+
+
+def test_kops_drains_each_retired_group_alone_and_does_not_roll_it():
+    without = {f"{DB}.instance_store": "raid0", f"{DB}.name": "olap"}
+    rolls = list_kops_calls(without, "kops rolling-update", "kops reconcile")
+    assert ["--instance-group" in c and "db-" not in c for c in rolls] == [True, True]
     drains = list_kops_calls({f"{DB}.name": "olap"}, "drain_nodes ")
     assert [c.count("db-") for c in drains] == [1, 1, 1]
 
@@ -121,7 +130,10 @@ def test_a_forced_roll_of_kops_needs_the_consent(monkeypatch):
     ],
 )
 def test_other_changes_are_unaffected(target, change, store):
-    lines = plan_steps(target, change, store=store)
+    procedure = plan_procedure(target, change, store=store)
+    # These ask only if kops finds an outdated node.
+    steps = [s for s in procedure.steps if not s.check or s.check.words[0] != "has_current_nodes"]
+    lines = list_change_lines(replace(procedure, steps=steps))
     assert [line for line in lines if "local volumes" in line or line == REQUIRE_CONSENT] == []
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.formats.exporting.change_plan import FolderPlan
+from advisor.formats.exporting.change_steps import get_own_files
 from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.exporting.script_setup import ENTER_OWN_FOLDER
 from advisor.formats.steps import scripts
@@ -63,6 +64,8 @@ def render_folder_scripts(export: Export) -> Iterator[ExportFile]:
 
 
 def _announce_warnings(export: Export) -> Iterator[Notice]:
+    """Two edits in a row can have the same warning, so its receipt also covers the files."""
+    texts = [text.removeprefix(export.header_comment) for text in get_own_files(export).values()]
     for warning in export.change_warnings:
         text = f"Warning: on a cluster that runs the previous export, {warning}"
-        yield Notice(Prose(text, Consent.REVIEW))
+        yield Notice(Prose(text, Consent.REVIEW), texts)

@@ -116,7 +116,9 @@ class FakeAws:
         return {"Quota": {"Value": float(self.quotas.get(code, 10_000))}}
 
     def ec2_describe_instances(self, command: AwsCommand, call: Call) -> Response:
-        if "Name=instance-lifecycle,Values=spot" in command.options.get("filters", ()):
+        filters = " ".join(command.options.get("filters", ()))
+        seeks_other_cluster = "tag:KubernetesCluster" in filters and "k8s.io" not in filters
+        if seeks_other_cluster or "Name=instance-lifecycle,Values=spot" in filters:
             return {"Reservations": []}
         return build_example(command.operation.output_shape)
 

@@ -73,6 +73,8 @@ WITH_TEMPORARY_RULES = ["admit", "admit", "enable", "test", "close", "revoke"]
 def test_an_export_tests_private_access_first(target, milestones, repeats):
     procedure = plan_exports(target, {}, *[PRIVATE_API | OFFICE] * repeats)
     assert list_milestones(procedure) == milestones
+    resumed = Procedure([step for step in procedure.steps if step.phase is Phase.BOTH])
+    assert list_milestones(resumed) == milestones, "a creation may have started with a public API"
     assert find_misnamed_steps(procedure) == []
 
 

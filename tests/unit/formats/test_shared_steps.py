@@ -3,6 +3,7 @@
 import os
 import re
 import subprocess
+from dataclasses import replace
 
 import pytest
 
@@ -11,8 +12,9 @@ from advisor.catalog import bundled
 from advisor.changes.guards import build_transition
 from advisor.formats.bundle.protection_stacks import WEB_ACL_OUTPUT
 from advisor.formats.editing.rollout import Rollout
-from advisor.formats.exporting.change_plan import ChangePlan
+from advisor.formats.exporting.change_plan import ChangePlan, FolderPlan
 from advisor.formats.exporting.change_steps import add_steps, get_own_files
+from advisor.formats.exporting.folder_scripts import render_folder_scripts
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.standbys import create_standbys
@@ -21,6 +23,7 @@ from advisor.formats.steps.calls import call_program
 from advisor.formats.steps.step import Notice, Phase, Procedure, Prose, Step
 from advisor.formats.writing import export
 from tests.support.tables import EKSCTL, build_design, named_cases, workers
+from tests.unit.formats.steps.sandbox import LIFECYCLE, render_folder
 
 KARPENTER = workers(kind="karpenter") | {"autoscaling.engine": "karpenter"}
 APPLY, CLEAN_UP = (Step(name, [call_program(name)]) for name in ("apply", "clean-up"))
@@ -151,6 +154,8 @@ def test_a_change_creates_only_a_new_standby(previous, is_created):
     {
         "new": ("echo no", {"YES": "yes"}, ["--create --yes"], 0),
         "resumed": ("echo yes", {}, [""], 0),
+        "finished": ("echo yes", {"ERROR": "ParameterNotFound"}, [], 0),
+        "an unreadable mark": ("echo yes", {"ERROR": "AccessDenied"}, [], 1),
         "failed": ("echo no", {"CODE": "3"}, ["--create"], 3),
         "unreadable": ("false", {}, [], 1),
         "through change.sh": ("echo no", {"AS_CHANGE_SCRIPT": "yes"}, [], 0),
@@ -159,8 +164,9 @@ def test_a_change_creates_only_a_new_standby(previous, is_created):
 def test_the_script_of_a_standby_creates_or_resumes(tmp_path, lookup, variables, arguments, code):
     folder = tmp_path / "regions/us-west-2"
     (folder / "apply").mkdir(parents=True)
-    (folder / "apply/library.sh").write_text("set_up() { echo noise; }")
-    (folder / "apply/steps.sh").write_text(f"cluster_exists() {{ {lookup}; }}")
+    stubs = 'set_up() { echo noise; }; aws() { echo "$ERROR"; [[ -z $ERROR && $* == */dr/* ]]; }'
+    (folder / "apply/library.sh").write_text(render_folder().library + stubs)
+    (folder / "apply/steps.sh").write_text(f"CLUSTER=dr; cluster_exists() {{ {lookup}; }}")
     (folder / "apply.sh").write_text('#!/bin/sh\necho "ran $*"; exit "${CODE:-0}"')
     (folder / "apply.sh").chmod(0o755)
     (step,) = create_standbys(["us-west-2"], History())
@@ -168,6 +174,16 @@ def test_the_script_of_a_standby_creates_or_resumes(tmp_path, lookup, variables,
     done = run_call(step.calls[0], kubectl, tmp_path, **variables)
     assert (re.findall("ran (.*)", done.stdout), done.returncode) == (arguments, code)
     assert ("use-context primary" in done.stderr) == bool(arguments)
+
+
+def test_a_second_edit_with_the_same_warning_shows_it_again():
+    plan = FolderPlan(Procedure(), LIFECYCLE)
+    first = Export("eksctl", "m6i", (), folder_plan=plan, change_warnings=("it replaces nodes.",))
+    keys = [
+        re.findall(r"notice-\w+", "".join(file.text for file in render_folder_scripts(each)))
+        for each in (first, first, replace(first, text="m7i"))
+    ]
+    assert keys[0] == keys[1] != keys[2]
 
 
 def test_only_the_first_export_with_a_notice_prints_it():

@@ -8,6 +8,7 @@ EKS User Guide, "Cluster API server endpoint").
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 from advisor.formats.aws.steps.cluster import EKS, PACKAGE
@@ -55,9 +56,11 @@ def plan_closing(design: Design, history: History, *, is_exported: bool) -> Clos
         [call_function(PRIVATE_API, "remove_temporary_rules")],
         "aws ec2 revoke-security-group-ingress",
         check=call_function(PRIVATE_API, "lacks_temporary_rules"),
-        phase=Phase.CHANGE,
     )
-    return ClosingSteps([require_private_route(clients)], [removal] if clients else [])
+    guard = require_private_route(clients)
+    if is_exported:  # a resumed creation may have started with the public endpoint
+        guard = replace(guard, check=call_function(PRIVATE_API, "lacks_public_api"))
+    return ClosingSteps([guard], [removal] if clients else [])
 
 
 def require_private_route(clients: Sequence[str] = ()) -> Step:
@@ -76,7 +79,6 @@ def require_private_route(clients: Sequence[str] = ()) -> Step:
         calls,
         "aws eks update-cluster-config",
         check=call_function(PRIVATE_API, "has_private_api"),
-        phase=Phase.CHANGE,
     )
 
 

@@ -2,6 +2,13 @@
 
 has_private_api() { has_cluster_value cluster.resourcesVpcConfig.endpointPublicAccess False; }
 
+# For a creation, which may not have reached the cluster yet.
+lacks_public_api() {
+  local found
+  found=$(has_eks_cluster) || return
+  if [ "$found" = yes ]; then has_private_api; else echo yes; fi
+}
+
 describe_public_api() {
   echo "The design has a private API, but the public endpoint of $CLUSTER is enabled." \
     "Once you can reach the private endpoint, close it with: aws eks update-cluster-config" \

@@ -11,7 +11,7 @@ from advisor.formats.aws.writing.api_access import list_api_clients
 from advisor.formats.eksctl.planner.running_cluster import CLUSTER_PARTS, RunningCluster
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.calls import Call, call_function
-from advisor.formats.steps.step import Once, Phase, Resource, Step
+from advisor.formats.steps.step import Once, Resource, Step
 from advisor.model.design import Design
 from advisor.plan.eksctl_network import is_fully_private
 from advisor.plan.provisioning import has_public_endpoint, vpc_exists
@@ -77,7 +77,7 @@ def update_api_access(design: Design, history: History) -> Iterator[Step]:
     ]
     if "--public-access=false" in options:
         guard = Once("route", options, lasts_whole_run=True)
-        yield replace(require_private_route(), once=guard, phase=Phase.BOTH)
+        yield replace(require_private_route(), once=guard)
     if options:
         yield Step(
             "Update the API endpoints",

@@ -11,7 +11,7 @@ from advisor.formats.kops.planner.commands import KOPS, KopsCluster
 from advisor.formats.kops.specs import find_cluster_spec
 from advisor.formats.reader_context import get_nested, list_nested_mappings
 from advisor.formats.steps.calls import call_function
-from advisor.formats.steps.step import Consent, Once, Phase, Prose, Resource, Step
+from advisor.formats.steps.step import Consent, Once, Prose, Resource, Step
 
 _MAPPING: Final = "identity mapping"
 _MAPPING_CRD: Final = "iamidentitymappings.iamauthenticator.k8s.aws"
@@ -28,7 +28,6 @@ def require_private_server(cluster: KopsCluster) -> Step:
         "curl",
         check=cluster.call_function("has_internal_api"),
         once=Once("private route", None, lasts_whole_run=True),
-        phase=Phase.CHANGE,
     )
 
 

@@ -91,6 +91,13 @@ class KopsCluster(NamedTuple):
         first = [self.call("update cluster", *roles), self.call("rolling-update cluster", *roles)]
         return [*first, update, roll]
 
+    def prune(self) -> Step:
+        """Return the last stage of ``kops reconcile``, which must follow every rolling update."""
+        call = self.call("update cluster", "--yes", "--prune")
+        return Step(
+            "Delete the replaced AWS resources", [call], "kops update cluster --yes --prune"
+        )
+
     def validate(self, minutes: int = 15) -> Step:
         """Return the step that waits until the cluster is healthy."""
         call = self.call("validate cluster", "--wait", f"{minutes}m")

@@ -3,11 +3,26 @@
 
 # has_kops_cluster BUCKET OPTION...: kops reports a missing bucket like one that it cannot read.
 has_kops_cluster() {
-  local has_bucket
-  has_bucket=$(is_found '(404)' run_aws s3api head-bucket --bucket "$1") || return
-  [ "$has_bucket" = no ] && echo no && return
-  is_found 'cluster not found' kops get cluster "${@:2}"
+  local found
+  found=$(is_found '(404)' run_aws s3api head-bucket --bucket "$1") || return
+  [ "$found" = no ] || found=$(is_found 'cluster not found' kops get cluster "${@:2}") || return
+  [ "$found" = yes ] || require_unused_name "$1" || return
+  echo "$found"
 }
+
+# kops finds resources by name, so a creation would give that cluster a new CA and new keys.
+require_unused_name() {
+  local found
+  found=$(has_output run_aws ec2 describe-instances --output text \
+    --filters "Name=tag:KubernetesCluster,Values=$CLUSTER" \
+    Name=instance-state-name,Values=pending,running,stopping,stopped \
+    --query 'Reservations[].Instances[].InstanceId') || return
+  [ "$found" = no ] || report_failure "$CLUSTER has instances, but is not in the state store $1." \
+    "Set provisioner.state_store to its state store, or choose another name, and export again."
+}
+
+# CREATE is empty while apply.sh resumes, and not set in pasted commands.
+is_first_attempt() { if [ -n "${CREATE-yes}" ]; then echo yes; else echo no; fi; }
 
 # run_if_exported SCRIPT ARGUMENT...
 run_if_exported() { [ ! -f "$1" ] || "$@"; }
@@ -58,7 +73,8 @@ test_private_server() {
   echo "$address" | grep -qE \
     '^(10|192\.168|172\.(1[6-9]|2[0-9]|3[01])|100\.(6[4-9]|[7-9][0-9]|1[01][0-9]|12[0-7]))\.' ||
     report_failure "The API does not answer on a private address, so it stays public." \
-      "It needs an internal load balancer, and this host a route to the VPC."
+      "It needs an internal load balancer, and this host a route to the VPC." \
+      "kops cannot make a public one internal. If the cluster is new, delete it and start again."
 }
 
 reaches_api() {

@@ -13,7 +13,12 @@ from advisor.formats.exporting.draft import uses_cluster_autoscaler
 from advisor.formats.exporting.erased_volumes import list_erasing_edits
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.live_counts import SCALE_IN_WARNING
-from advisor.formats.exporting.local_volumes import REPLACED, WITH_VOLUMES, select_exported_groups
+from advisor.formats.exporting.local_volumes import (
+    REPLACED,
+    WITH_VOLUMES,
+    list_groups_with_volumes,
+    select_exported_groups,
+)
 from advisor.formats.exporting.node_replacement import track_pod_addresses
 from advisor.formats.kops.ami_pins import pins_amis
 from advisor.formats.kops.capabilities import uses_cilium_gateway
@@ -22,11 +27,13 @@ from advisor.formats.kops.planner.access import (
     require_private_server,
     restore_api_access,
 )
+from advisor.formats.kops.planner.commands import FIRST_WITH_RECONCILE, KOPS
 from advisor.formats.kops.planner.group_removal import remove_instance_groups
 from advisor.formats.kops.planner.keys import store_missing_keys
 from advisor.formats.kops.planner.rolling_updates import force_rolls, roll_one_at_a_time
 from advisor.formats.kops.planner.state import ClusterState
 from advisor.formats.kops.specs import index_instance_groups
+from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.step import Consent, Notice, Once, Phase, Prose, Step
 from advisor.model.design import Design
 from advisor.versions import parse_major_minor
@@ -38,6 +45,10 @@ _REVIEW_PREVIEW: Final = Prose(
     "validate:",
     Consent.REVIEW,
 )
+_REVIEW_RESUMPTION: Final = Prose(
+    "If there is a preview, review it. kops then applies it, and replaces any outdated instances:",
+    Consent.REVIEW,
+)
 
 
 def plan_steps(state: ClusterState, history: History) -> ChangePlan:
@@ -47,7 +58,12 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
     for name in groups:
         history.track(NODE_GROUP, name)
     erased = select_exported_groups(groups, history.list_current(REPLACED))
-    others = ",".join(name for name in groups if name not in erased) if erased else ""
+    protected = _list_protected_groups(state, history)
+    paused = [name for name in groups if name in erased or name in protected]
+    others = ",".join(name for name in groups if name not in paused) if erased or protected else ""
+    last_stages = list(roll_one_at_a_time(cluster, [name for name in paused if name not in erased]))
+    if others and parse_major_minor(state.draft.kops) >= FIRST_WITH_RECONCILE:
+        last_stages.append(cluster.prune())
     apply = [
         *state.set_up,
         *([require_private_server(cluster)] if track_closing(design, history) else []),
@@ -58,6 +74,7 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
         *(replace(step, phase=Phase.CHANGE) for step in _update_cluster(state, others, history)),
         *delete_retired_mappings(state.documents, history),
         *roll_one_at_a_time(cluster, erased),
+        *(replace(step, phase=Phase.CHANGE) for step in last_stages),
     ]
     removals = remove_instance_groups(
         cluster,
@@ -89,11 +106,27 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
     )
 
 
+def _list_protected_groups(state: ClusterState, history: History) -> list[str]:
+    """A newer kops or UPDATE_AMI outdates nodes without an edit, and ``--yes`` erases nothing."""
+    current, retired = history.list_current(NODE_GROUP), history.list_retired(NODE_GROUP)
+    return [
+        *select_exported_groups(current, list_groups_with_volumes(state.draft.design)),
+        *select_exported_groups(retired, history.list_current(WITH_VOLUMES)),
+    ]
+
+
 def _create_cluster(state: ClusterState, groups: str) -> Iterator[Step]:
     """The first update creates the CA, which signs the admin's credentials."""
     cluster, design = state.cluster, state.draft.design
     update = cluster.call("update cluster", "--yes", "--admin")
     where = map(Prose, describe_private_endpoint(design))
+    # A cluster that failed only its smoke test may be in use by now.
+    yield Step(
+        "On resume, preview the changes",
+        [*cluster.preview().parts, _REVIEW_RESUMPTION],
+        "kops update cluster",
+        check=call_function(KOPS, "is_first_attempt"),
+    )
     yield Step("Create the cluster", [update, *where], "kops update cluster --yes --admin")
     if uses_cilium_gateway(design):  # kops cannot finish installing Cilium without them
         yield Step(_INSTALL_CRDS, [state.install_gateway_crds])

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+
 import pytest
 
 from advisor.catalog import bundled
@@ -14,6 +16,7 @@ from advisor.formats.kops.planner.commands import KopsCluster
 from advisor.formats.kops.planner.folder import plan_change
 from advisor.formats.kops.planner.group_removal import remove_instance_groups
 from advisor.formats.kops.planner.own_files import plan_rollout
+from advisor.formats.steps.blocks import list_definitions
 from advisor.formats.steps.step import Consent, Mode, Phase, Procedure, Resource
 from tests.support.access_designs import AUDITORS, grant
 from tests.support.protected_designs import PRIVATE_API
@@ -99,6 +102,30 @@ def test_only_a_person_repeats_the_forced_roll_of_an_earlier_export(exports, con
     assert (roll.mode, roll.consent) == (Mode.OPTIONAL, consent)
     assert roll.calls[0].words[-4:] == ("--instance-group-roles", "master", "--force", "--yes")
     assert roll.once not in [step.once for step in plan_folder({}, QUOTA, {"etcd.quota_gib": 6})]
+
+
+def run_check(check, stubs):
+    script = "\n".join((*list_definitions(Procedure(), [check]), stubs, check.format()))
+    done = subprocess.run(["bash", "-c", script], capture_output=True, text=True, check=False)
+    return done.stdout.strip(), done.returncode
+
+
+@pytest.mark.parametrize("bucket", ["true", "echo '(404)'; false"])
+@pytest.mark.parametrize(
+    ("instances", "result"), [("true", ("no", 0)), ("echo i-1", ("", 1)), ("false", ("", 1))]
+)
+def test_a_cluster_of_another_state_store_is_not_missing(bucket, instances, result):
+    stubs = f"""aws() {{ if [ "$1" = s3api ]; then {bucket}; else {instances}; fi; }}
+        kops() {{ echo cluster not found; false; }}"""
+    assert run_check(CLUSTER.call_function("has_kops_cluster", "state"), stubs) == result
+
+
+@pytest.mark.parametrize(("setting", "is_skipped"), [("CREATE=yes", "yes"), ("CREATE=", "no")])
+def test_a_resumed_creation_is_previewed_before_the_update(setting, is_skipped):
+    steps = plan_folder({}, phase=Phase.CREATION)
+    preview = next(step for step in steps if step.command.startswith("kops update"))
+    assert (preview.command, preview.consent) == ("kops update cluster", Consent.REVIEW)
+    assert run_check(preview.check, setting) == (is_skipped, 0)
 
 
 def plan_removal(retired, groups, successors=(), **options):
