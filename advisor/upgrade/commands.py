@@ -9,7 +9,7 @@ from advisor.formats.steps.blocks import list_definitions, list_step_lines
 from advisor.formats.steps.calls import Call
 from advisor.formats.steps.lines import Command
 from advisor.formats.steps.step import Mode, Procedure, Prose, Step, list_calls
-from advisor.upgrade.stages import Host, Remark, Stage, Variables
+from advisor.upgrade.stages import Chain, Host, Remark, Stage, Variables
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +46,17 @@ def list_commands(stage: Stage, variables: Variables) -> list[UpgradeCommand]:
             commands[-1:] = [replace(last, ends_block=True) for last in commands[-1:]]
             pending = replace(pending, introduction=f"{pending.introduction} {part.text}".strip())
     return commands
+
+
+def list_standalone_commands(stage: Stage, variables: Variables) -> Iterator[UpgradeCommand]:
+    """Yield commands that each define what they call, for a program that runs them one by one."""
+    procedure = Procedure(variables=variables)
+    for step in stage.steps:
+        is_whole = step.check or isinstance(step, Chain)
+        for each in [step] if is_whole else [Step("", [call]) for call in step.calls]:
+            definitions = list_definitions(procedure, list(list_calls([each])))
+            lines = [line for line in list_step_lines(each) if isinstance(line, Command)]
+            yield UpgradeCommand(" && ".join((*definitions, *lines)), where=stage.where)
 
 
 def _add_remark(command: UpgradeCommand, remark: Remark) -> UpgradeCommand:

@@ -30,10 +30,7 @@ from advisor.formats.steps.library import BASICS, Library
 from advisor.formats.steps.step import Mode, Resource, Step
 from advisor.upgrade.charts import KARPENTER_CHART
 from advisor.upgrade.inventory import Component, ComponentKind
-from advisor.upgrade.stages import (
-    explain_call,
-    explain_step,
-)
+from advisor.upgrade.stages import Chain, explain_call, explain_step
 from advisor.versions import parse_version
 
 EKS_UPGRADE: Final = Library("advisor.upgrade", "shell/eks.sh", (EKS,))
@@ -196,7 +193,7 @@ class EksCommands:
     def restart_fargate_pods(self) -> Step:
         """Return the step that recreates all Fargate pods, which respects their PDBs."""
         nodes = "eks.amazonaws.com/compute-type=fargate"
-        step = Step(
+        step = Chain(
             "Recreate the Fargate pods, unless an earlier run did",
             [self._select_cluster(), call_program("kubectl", "drain", "-l", nodes, *DRAIN_OPTIONS)],
             "kubectl drain",
@@ -218,11 +215,11 @@ class EksCommands:
             call_program("kubectl", "apply", "--server-side", "--force-conflicts", "-f", crds),
         ]
         if not with_chart:
-            return Step("Upgrade Karpenter's CRDs", calls, "kubectl apply")
+            return Chain("Upgrade Karpenter's CRDs", calls, "kubectl apply")
         main = call_program("helm", "upgrade", "karpenter")
         # --reuse-values would keep the old chart's defaults, including its image.
         options = ("--namespace", "karpenter", "--reset-then-reuse-values", "--wait")
-        step = Step("Upgrade Karpenter", [*calls, main.extend(*chart, *options)], main.format())
+        step = Chain("Upgrade Karpenter", [*calls, main.extend(*chart, *options)], main.format())
         return explain_step(step, "keeps your values; needs Helm 3.14 or later")
 
 

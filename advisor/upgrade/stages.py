@@ -52,6 +52,11 @@ class Stage(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
+class Chain(Step):
+    """A step that is one command in JSON, because its later calls are unsafe on their own."""
+
+
+@dataclass(frozen=True, slots=True)
 class Remark(Prose):
     """Prose about one call. It is shown above the whole pasted block, so it names the call."""
 
@@ -111,7 +116,7 @@ CHECK_NODES: Final = explain_step(
 
 def group_into_stages(items: Iterable[Step | Stage]) -> Iterator[Stage]:
     """Yield the stages among ``items``, and one on the workstation for the steps between them."""
-    for _, group in groupby(items, type):
+    for _, group in groupby(items, lambda each: isinstance(each, Step)):
         run = list(group)
         yield from (each for each in run if isinstance(each, Stage))
         if steps := [each for each in run if isinstance(each, Step)]:

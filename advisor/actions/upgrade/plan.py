@@ -51,7 +51,7 @@ from advisor.model.gaps import Gap, GapKind
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import ApiDns, Tool
 from advisor.upgrade import RemovedApiUsage, UpgradePlan
-from advisor.upgrade.commands import UpgradeCommand, list_commands
+from advisor.upgrade.commands import UpgradeCommand, list_commands, list_standalone_commands
 from advisor.upgrade.evidence import BreakWithEvidence, Documents
 from advisor.upgrade.exported_addons import ExportedAddon, read_exported_addons
 from advisor.upgrade.inventory import Component, ComponentKind
@@ -142,6 +142,11 @@ class UpgradeResult:
         """Return the commands that perform ``plan.steps[index]``."""
         stages, variables = self._list_stages(index), self.tool.variables
         return tuple(command for stage in stages for command in list_commands(stage, variables))
+
+    def list_standalone_commands(self, index: int) -> list[UpgradeCommand]:
+        """Like ``commands``, but none needs a function that an earlier one defines."""
+        stages, variables = self._list_stages(index), self.tool.variables
+        return [each for stage in stages for each in list_standalone_commands(stage, variables)]
 
     def build_procedure(self, index: int) -> Procedure:
         """Return the steps of a script that performs ``plan.steps[index]``."""

@@ -84,7 +84,7 @@ def _breaking_change_data(met: DetectedBreakingChange, result: UpgradeResult) ->
 
 def _step_data(result: UpgradeResult, position: int, step: Step) -> Mapping[str, Any]:
     file = result.files[position] if result.files else None
-    typed = result.commands(position)
+    typed = result.list_standalone_commands(position)
     return {
         "step": position + 1,
         "stop": step.rung.stop,

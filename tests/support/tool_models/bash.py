@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from pathlib import Path
@@ -36,5 +35,5 @@ def run_in_shell(
 
 
 def list_calls(commands: Iterable[str]) -> list[str]:
-    """Return ``commands`` without those that define a function or a constant."""
-    return [each for each in commands if not re.match(r"\w+\(\) \{|[A-Z_]+=(\(.*|\S*)$", each)]
+    """Return ``commands`` without the definitions with which they start."""
+    return [each.rpartition("} && ")[2] for each in commands]

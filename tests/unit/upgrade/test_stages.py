@@ -3,11 +3,12 @@
 from dataclasses import replace
 
 from advisor.formats.exporting.cluster_steps.common import RUN_KUBECTL
-from advisor.formats.steps.calls import call_program
+from advisor.formats.steps.calls import call_function, call_program
 from advisor.formats.steps.step import Consent, Mode, Prose, Step
 from advisor.formats.steps.summary import list_notice_texts
 from advisor.report.upgrade.commands import list_steps
-from advisor.upgrade.commands import UpgradeCommand, list_commands
+from advisor.upgrade.commands import UpgradeCommand, list_commands, list_standalone_commands
+from advisor.upgrade.eks_commands import EKS_UPGRADE, EksCommands
 from advisor.upgrade.stages import (
     CHECK_NODES,
     Host,
@@ -18,6 +19,7 @@ from advisor.upgrade.stages import (
     review_output,
 )
 from tests.support.tables import named_cases
+from tests.support.tool_models.bash import run_in_shell
 
 LINE = "kops roll"
 ROLL = Step("Roll", [call_program("kops", "roll")], LINE)
@@ -93,3 +95,19 @@ def test_steps_outside_a_stage_run_on_the_workstation():
     nodes = Stage([ROLL], Host.WORKER_NODES)
     stages = group_into_stages([ROLL, ROLL, nodes, CHECK_NODES])
     assert list(stages) == [Stage([ROLL, ROLL]), nodes, Stage([CHECK_NODES])]
+
+
+def test_a_json_command_runs_without_the_earlier_ones():
+    calls = [call_function(EKS_UPGRADE, "upgrade_default_addon", name) for name in "ab"]
+    stage = Stage([Step("", calls)])
+    _, last = list_standalone_commands(stage, {"CLUSTER": "shop", "REGION": "eu-west-1"})
+    run = run_in_shell(str, [last.line])
+    assert run.find("eksctl update addon --cluster shop --region eu-west-1 --name b")
+
+
+def test_a_json_command_selects_the_cluster_that_it_changes():
+    eks = EksCommands("shop", ())
+    steps = [eks.upgrade_karpenter("1.8.0", with_chart=each) for each in (True, False)]
+    commands = list_standalone_commands(Stage([*steps, eks.restart_fargate_pods()]), {})
+    starts = [each.line.partition(" && ")[0] for each in commands]
+    assert starts == ["aws eks update-kubeconfig --name shop"] * 3
