@@ -28,8 +28,11 @@ def plan_change(draft: ExportDraft, history: History) -> ChangePlan:
     state = ModuleState(draft, design.placement.region, bool(list_node_group_pools(design)))
     plan = plan_steps(state, history)
     prepare = Step("", [call_program("rm", "-f", PLAN_FILE), EXPORTED_ROOT.call("init")])
+    # Steps that change the cluster come before the check of the plan.
+    require = call_function(TERRAFORM, "require_program", "k8s-advisor")
+    first = [Step("", [require], phase=Phase.CHANGE), prepare]
     return ChangePlan(
-        [prepare, *plan.update, *_plan_connection(design), *plan.replacements],
+        [*first, *plan.update, *_plan_connection(design), *plan.replacements],
         plan.clean_up,
         undrained_groups=plan.undrained_groups,
         variables={**build_variables(design), ACCESS_OPTIONS: ()},

@@ -1,18 +1,19 @@
 # shellcheck shell=bash disable=SC2034,SC2046,SC2116,SC2317,SC2329
 
+require_program() {
+  command -v "$1" >/dev/null || report_failure "$1 is not installed, or not on the PATH."
+}
+
 # The lock file shows which program manages the state. Set TF_PROGRAM to choose another.
 choose_terraform_program() {
-  local program lock=''
+  local lock=''
   [ ! -f .terraform.lock.hcl ] || lock=$(<.terraform.lock.hcl)
   case $lock in
     *registry.terraform.io*) : "${TF_PROGRAM:=terraform}" ;;
     *registry.opentofu.org*) : "${TF_PROGRAM:=tofu}" ;;
   esac
   command -v tofu >/dev/null || : "${TF_PROGRAM:=terraform}"
-  for program in "${TF_PROGRAM:=tofu}" k8s-advisor; do
-    command -v "$program" >/dev/null ||
-      report_failure "$program is not installed, or not on the PATH." || return
-  done
+  require_program "${TF_PROGRAM:=tofu}" || return
   if [ "$TF_PROGRAM" != tofu ]; then
     tofu() { "$TF_PROGRAM" "$@"; }
   fi
@@ -43,10 +44,13 @@ lacks_resources() {
 lacks_eks_cluster() { has_value no has_eks_cluster; }
 
 # Fails if the state and the account disagree, because a plan would then create the cluster.
+# Other resources in the state do not count, or a run without --create would create it.
 is_deployment_started() {
   local state exists
   # Without input, init never migrates the state.
-  tofu init -input=false >/dev/null && state=$(list_state) && exists=$(has_eks_cluster) || return
+  tofu init -input=false >/dev/null ||
+    report_failure "If you changed the backend, first run: $TF_PROGRAM init -migrate-state" || return
+  state=$(list_state) && exists=$(has_eks_cluster) || return
   case $exists:$state in
     yes:*aws_eks_cluster.*) echo yes ;;
     yes:*)
@@ -57,8 +61,7 @@ is_deployment_started() {
       report_failure "The Terraform state has a cluster, but this account has no $CLUSTER in" \
         "$REGION. Check your credentials. A new cluster needs a folder with a new state. If the" \
         "cluster was deleted, run: $TF_PROGRAM apply -refresh-only" ;;
-    no:) echo no ;;
-    *) echo yes ;;
+    *) echo no ;;
   esac
 }
 
@@ -71,6 +74,10 @@ check_plan() {
 # show_plan_findings FILE: exit code 1 means findings, which the export has accepted already.
 show_plan_findings() {
   local planned
+  if ! command -v k8s-advisor >/dev/null; then
+    echo 'The plan is not checked, because k8s-advisor is not on the PATH. Later changes need it.'
+    return
+  fi
   planned=$(tofu show -json "$1") || return
   pipe_text "$planned" k8s-advisor check - || [ $? = 1 ]
 }

@@ -53,11 +53,11 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> Instruction
     needs = [
         *([f"Set {', '.join(required)} in terraform.tfvars."] if required else ()),
         "To share the state, first enable the backend in backend.tf.",
-        "The script checks each plan with k8s-advisor, which must be on the PATH.",
     ]
     program = (
         "The script runs the program that wrote the lock file, or else tofu if it is installed. "
-        "To choose, set TF_PROGRAM to tofu or terraform. Both accept the same arguments."
+        "To choose, set TF_PROGRAM to tofu or terraform. Both accept the same arguments. "
+        "It checks each plan with k8s-advisor, which must be on the PATH to change the cluster."
     )
     own = TargetInstructions(
         title=export_header.build_title_lines(design, title),

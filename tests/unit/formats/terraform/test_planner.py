@@ -4,7 +4,8 @@ import pytest
 
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.calls import call_function, call_program
-from advisor.formats.steps.step import Consent
+from advisor.formats.steps.step import Consent, Phase
+from advisor.formats.terraform.planner.folder import plan_change
 from advisor.formats.terraform.planner.plans import TERRAFORM
 from advisor.formats.terraform.planner.steps import ModuleState, plan_steps
 from advisor.formats.terraform.root_commands import TerraformRoot
@@ -75,7 +76,7 @@ def test_the_record_of_other_entries_is_replaced_only_once():
     {
         "nothing": (ToolError("No state file was found!"), False, 0, "no"),
         "only lookups": ("data.aws_eks_clusters.existing\nWarning: old option.", False, 0, "no"),
-        "a failed first apply": ("aws_vpc.this", False, 0, "yes"),
+        "only a VPC": ("aws_vpc.this", False, 0, "no"),
         "a cluster": ("aws_eks_cluster.this", True, 0, "yes"),
         "a fresh clone": (ToolError("No state file was found!"), True, 1, "shop exists in AWS"),
         "a killed apply": ("aws_vpc.this", True, 1, "shop exists in AWS"),
@@ -111,6 +112,16 @@ def test_the_program_that_manages_the_state_runs(tmp_path, lock, chosen, calls):
     run = run_calls(str, *steps, variables={"TF_PROGRAM": chosen}, folder=tmp_path)
     assert run.calls == calls
     assert ("missing is not installed" in run.output) == (not calls)
+
+
+def test_only_a_change_needs_k8s_advisor():
+    plan = plan_change(build_draft(BASE), History())
+    first = plan.apply[0]
+    assert (first.phase, format_calls(first)) == (Phase.CHANGE, ["require_program k8s-advisor"])
+    hide = call_program("export", "PATH=/missing", "TF_PROGRAM=true")
+    findings = call_function(TERRAFORM, "show_plan_findings", "plan")
+    run = run_calls(str, hide, *plan.lifecycle.setup, findings)
+    assert (run.code, "The plan is not checked" in run.output) == (0, True)
 
 
 @pytest.mark.slow
