@@ -37,15 +37,14 @@ def build_file_header(
     """Return the header for ``body``. As a comment, it has at most ``MAX_LINES`` lines."""
     title, *subtitle = instructions.title[:2]
     steps = instructions.file_steps
-    start = [
-        title,
-        *(shorten(collapse_to_one_line(line), _LINE_LENGTH) for line in subtitle if line),
-        *_name_placeholders(instructions.placeholders, "\n".join((body, *steps))),
-    ]
+    about = [shorten(collapse_to_one_line(line), _LINE_LENGTH) for line in subtitle if line]
+    to_fill = list(_name_placeholders(instructions.placeholders, "\n".join((body, *steps))))
+    start = [title, *about, *to_fill]
     end = [*_name_unexported_fields(coverage), SEE_FOLDER]
-    for middle in (["", *steps, ""], steps):
-        if len(render_comment_lines([*start, *middle, *end])) <= MAX_LINES:
-            return [*start, *middle, *end]
+    # The commands matter more than blank lines and the design's title.
+    for lines in ([*start, "", *steps, ""], [*start, *steps], [title, *to_fill, *steps]):
+        if len(render_comment_lines([*lines, *end])) <= MAX_LINES:
+            return [*lines, *end]
     return [*start, _TOO_MANY_STEPS, *end]
 
 

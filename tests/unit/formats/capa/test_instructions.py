@@ -65,7 +65,9 @@ def test_add_on_versions_are_filled_in_without_editing_the_manifest(tmp_path, la
 @pytest.mark.slow
 @pytest.mark.parametrize("preset", ["eks-standard", "ha-kops"])
 def test_the_commands_fit_in_the_header_of_a_single_file(preset):
-    assert "kubectl apply -f" in export_preset(preset, {"nodes.pools[0].ssh": True}).text
+    key = "arn:aws:kms:eu-central-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab"
+    changes = {"security.secrets_encryption": True, "security.kms_key": key}
+    assert "kubectl apply -f" in export_preset(preset, {"nodes.pools[0].ssh": True} | changes).text
 
 
 def test_the_encryption_secret_gets_a_key_of_32_bytes():
