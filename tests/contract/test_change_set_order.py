@@ -254,11 +254,14 @@ def test_edit_that_needs_one_change_set(edits):
     assert TWO_UPDATES not in edit_own_template(**edits)[2]
 
 
-def test_reference_in_an_unusual_layout_is_left_to_the_user():
+def test_reference_in_an_unusual_layout_stops_the_steps(tmp_path):
     version = "!GetAtt\n          - Nodes  # ours\n          - LatestVersionNumber"
-    steps = edit_own_template(version, key="b", team="b")[2]
-    assert steps[1].startswith('Set LaunchTemplate.Version of "Group" to the number')
-    assert not any("hold_version" in step for step in steps)
+    old, new, steps = edit_own_template(version, key="b", team="b")
+    (tmp_path / "t.yaml").write_text(new)
+    stack = DeployedStack(old)
+    done = run_steps(stack, steps, tmp_path)
+    assert (done.code, stack.updates) == (1, [])
+    assert f"write each reference to it as {SHORT_FORM}" in done.output
 
 
 @pytest.mark.slow

@@ -7,18 +7,19 @@ from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.resource_types import ACCESS_ENTRY
 from advisor.formats.aws.steps.access import ACCESS, AccessChange, format_update_query
-from advisor.formats.aws.writing.access_entries import list_access_entries
+from advisor.formats.aws.writing.access_entries import AccessEntry, list_access_entries
 from advisor.formats.aws.writing.logical_ids import (
     ADMIN,
     ADMIN_ENTRY,
-    IDENTITY_PROVIDER_ID,
     get_entry_logical_id,
     get_entry_parameter,
 )
 from advisor.formats.aws.writing.stack_steps import Stack
 from advisor.formats.cloudformation.planner.libraries import STACK_ACCESS
+from advisor.formats.cloudformation.stack_update import evaluate_resources, select_resources
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.user_access import get_oidc_login
+from advisor.formats.reader_context import get_nested
 from advisor.formats.steps.calls import Call, Word, call_function, call_program, expand_variable
 from advisor.formats.steps.step import Once, Prose, Step
 from advisor.model.design import Design
@@ -51,17 +52,23 @@ def plan_access_update(
     For the user's own file, ``own_entries`` has the logical ID of each role that it has or had.
     """
     resources = template.get("Resources") or {}
-    # The record of a folder does not have the logical IDs of an imported template.
-    is_known = (
-        own_entries is not None or ADMIN_ENTRY in resources or IDENTITY_PROVIDER_ID in resources
-    )
-    if not (design.control_plane.managed and is_known):
+    if not design.control_plane.managed:
         return AccessUpdate([], {}, [], [])
+    is_imported = own_entries is None and ADMIN_ENTRY not in resources
+    if is_imported:
+        own_entries = find_entries({"Resources": evaluate_resources(dict(template))})
 
     def get_id(role: str) -> str:
         return (own_entries or {}).get(role) or get_entry_logical_id(role)
 
+    def find_loss(role: str) -> Call:
+        if is_imported and get_id(role) not in resources:
+            return call_program("echo", "yes")  # the record lacks the ID of a removed entry
+        return call_function(STACK_ACCESS, "owns_entry", get_id(role))
+
     entries = [entry for entry in list_access_entries(design) if get_id(entry.arn) in resources]
+    if is_imported:
+        _record_previous_entries(design, entries, history)
     change = AccessChange(design, entries, history, rewritten_by=design.account.tags)
     provider = list(_remove_replaced_provider(design, history))
     if not change.has_steps:
@@ -70,7 +77,7 @@ def plan_access_update(
     added = [role for role in change.added if get_entry_parameter(role) in parameters]
     before = [
         Step("", list(_look_up_entries(stack, added))),
-        *change.check_lockout(lambda role: call_function(STACK_ACCESS, "owns_entry", get_id(role))),
+        *change.check_lockout(find_loss),
     ]
     if regrouped := change.regrouped:
         saves = (
@@ -87,6 +94,27 @@ def plan_access_update(
     return AccessUpdate(before, overrides, provider, after)
 
 
+def find_entries(template: Mapping[str, Any]) -> dict[str, str]:
+    """Return the logical ID of each role's entry. The resources must have been evaluated."""
+    entries = select_resources(template, ACCESS_ENTRY).items()
+    return {str(get_nested(entry, "Properties", "PrincipalArn")): name for name, entry in entries}
+
+
+def _record_previous_entries(
+    design: Design, entries: Sequence[AccessEntry], history: History
+) -> None:
+    """Earlier releases recorded no roles of an imported template, which would all look new."""
+    if (previous := history.previous) is None:
+        return
+    elsewhere = {entry.arn for entry in list_access_entries(design) if entry not in entries}
+    kept = [entry for entry in list_access_entries(previous) if entry.arn not in elsewhere]
+    earlier = History()
+    AccessChange(previous, kept, earlier, rewritten_by=previous.account.tags)
+    if login := get_oidc_login(previous):
+        earlier.track(_PROVIDER_KIND, login.name)
+    history.replace_earlier(e for e in earlier.entries if not history.was_exported(e.kind, e.name))
+
+
 def _look_up_entries(stack: Stack, added: Sequence[str]) -> Iterator[Call]:
     """Set ``owned``, and for each added role whether it has an entry outside the stack."""
     query = f"StackResourceSummaries[?ResourceType=='{ACCESS_ENTRY}'].LogicalResourceId"
@@ -98,12 +126,8 @@ def _look_up_entries(stack: Stack, added: Sequence[str]) -> Iterator[Call]:
     yield call_function(STACK_ACCESS, "run_if_owned", ADMIN_ENTRY, *admin.words, into="admin")
     yield call_function(ACCESS, "list_access_entries", into="entries")
     for role in added:
-        words = (
-            role,
-            get_entry_logical_id(role),
-            expand_variable("admin"),
-            expand_variable("entries"),
-        )
+        found = map(expand_variable, ("admin", "entries"))
+        words: list[Word] = [role, get_entry_logical_id(role), *found]
         yield call_function(
             STACK_ACCESS, "has_entry_elsewhere", *words, into=get_entry_parameter(role)
         )

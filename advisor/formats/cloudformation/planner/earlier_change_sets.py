@@ -7,7 +7,6 @@ after any earlier export, and have nothing to do when they are repeated.
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
@@ -24,9 +23,8 @@ from advisor.formats.cloudformation.stack_update import (
 from advisor.formats.exporting.history import History
 from advisor.formats.reader_context import get_nested
 from advisor.formats.steps.calls import Call, Word, call_function, call_program, expand_variable
-from advisor.formats.steps.step import Consent, Once, Prose, Step
+from advisor.formats.steps.step import Once, Prose, Step
 from advisor.formats.yaml.documents import Tree
-from advisor.model.text import printable
 
 _TEMPLATE: Final = expand_variable("template")
 _SETTINGS, _LAUNCH_TEMPLATE = "node group settings", "node group launch template"
@@ -72,12 +70,17 @@ def associate_cidrs_first(
         parts: list[Call | Prose] = [
             *stack.begin_update(),
             stack.call("get-template", *query, into="template"),
-            *(_edit_template("add_resource", name, json.dumps(blocks[name])) for name in blocks),
+            *(
+                _edit_template("add_resource", name, json.dumps(blocks[name]), *stack.selector)
+                for name in blocks
+            ),
             *_preview_template(stack, flags),
             ask_for_review("This one only extends the VPC."),
             stack.execute(),
         ]
-        yield Step("Add the new CIDRs to the VPC", parts, DEPLOY, once=Once("CIDRs", cidrs))
+        check = call_function(UPDATES, "has_stack_resources", " ".join(blocks), *stack.selector)
+        once = Once("CIDRs", cidrs)
+        yield Step("Add the new CIDRs to the VPC", parts, DEPLOY, check=check, once=once)
     yield plan_cidr_wait(cidrs)
 
 
@@ -133,30 +136,24 @@ def list_combined_updates(before: Tree, after: Tree) -> list[HeldGroup]:
 
 def hold_template_versions(
     stack: Stack,
-    file: tuple[Word, str],
+    path: Word,
     groups: Sequence[HeldGroup],
     flags: Sequence[Word],
     review: Sequence[Call | Prose],
 ) -> Step:
-    """Return the step that deploys ``file``, a path and its text, with the running versions."""
-    (path, text), manual, edits = file, [], []
-    for group in groups:
-        if reference := _find_version_reference(text, group.launch_template):
-            escaped = reference.replace("\r", "\\r").replace("\n", "\\n")
-            words = group.logical_id, group.is_kept, escaped, *stack.selector
-            edits.append(_edit_template("hold_version", *words))
-        else:
-            manual.append(f'LaunchTemplate.Version of "{printable(group.logical_id)}"')
+    """Return the step that deploys the template at ``path`` with the running versions."""
+    edits = (
+        _edit_template("hold_version", g.logical_id, g.is_kept, g.launch_template, *stack.selector)
+        for g in groups
+    )
     parts: list[Call | Prose] = [
         Prose(TWO_UPDATES),
-        *(Prose(f"Set {each} to the number that it runs now.", Consent.PERSON) for each in manual),
         *stack.begin_update(),
         call_program("cat", path, into="template"),
         *edits,
         *_preview_template(stack, flags),
         *review,
         stack.execute(),
-        *(Prose(f"Restore {each}.", Consent.PERSON) for each in manual),
     ]
     # If the second change set fails, the sizes can have moved by the next run.
     once = Once("held versions", groups, lasts_whole_run=True)
@@ -188,16 +185,3 @@ def _match_fixed_settings(properties: Mapping[str, Any]) -> str:
         "join(',', sort(instanceTypes))": types,
     }
     return " && ".join(f"{query}=='{value}'" for query, value in wanted.items())
-
-
-def _find_version_reference(text: str, launch_template: str) -> str:
-    """Return the text of the ``Fn::GetAtt`` for the latest version, in YAML or JSON, if any."""
-    quote, name = "[\"']?", re.escape(launch_template)
-    first, second = (f"{quote}{word}{quote}" for word in (name, _LATEST))
-    arguments = (
-        rf"""(?:{name}\.{_LATEST}|(?:"{name}\.{_LATEST}"|'{name}\.{_LATEST}')"""
-        rf"|\[\s*{first}\s*,\s*{second}\s*\]|-\s+{first}\s+-\s+{second})"
-    )
-    in_braces = rf"\{{\s*{quote}Fn::GetAtt{quote}\s*:\s*{arguments}\s*\}}"
-    found = re.search(rf"{in_braces}|(?:!GetAtt|Fn::GetAtt:)\s+{arguments}", text)
-    return found[0] if found else ""

@@ -7,8 +7,17 @@ copy_admin_conf() {
   cp admin.conf "$KUBECONFIG"
 }
 
+# Teams commit this folder, and may have a .gitignore in it already.
+ignore_admin_conf() {
+  grep -qsF '/admin.conf*' .gitignore ||
+    printf '\n%s\n%s\n' '# The key of a cluster admin' '/admin.conf*' >>.gitignore
+}
+
 # A file from before the stack is that of another cluster.
-set_admin_conf_aside() { [ ! -e admin.conf ] || mv admin.conf admin.conf.old; }
+set_admin_conf_aside() {
+  [ -e admin.conf ] || return 0
+  ignore_admin_conf && mv admin.conf admin.conf.old
+}
 
 # run_on_first_member COMMAND STACK...: prints its output.
 run_on_first_member() {
@@ -39,7 +48,7 @@ read_admin_conf() {
 # fetch_admin_conf STACK...
 fetch_admin_conf() {
   local key config
-  key=$(mktemp) || return
+  ignore_admin_conf && key=$(mktemp) || return
   config=$(read_admin_conf "$key" "$@") || config=''
   rm -f "$key" || return
   [ -n "$config" ] && (umask 077 && printf '%s\n' "$config" >admin.conf) && return

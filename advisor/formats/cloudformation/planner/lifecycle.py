@@ -111,7 +111,7 @@ def plan_connection(design: Design) -> Iterator[Step]:
     if design.control_plane.managed:
         yield connect_to_cluster(log_in(design))
         return
-    secret = Prose("admin.conf has the key of a cluster admin, so keep it out of Git.")
+    secret = Prose("admin.conf has the key of a cluster admin, so it is added to .gitignore.")
     yield Step(
         "Fetch admin.conf if it is missing",
         [secret, call_function(KUBECONFIG, "fetch_admin_conf", *select_stack(design).selector)],

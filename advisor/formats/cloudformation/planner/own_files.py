@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from advisor.formats.aws.resource_types import ACCESS_ENTRY, EKS_CLUSTER
 from advisor.formats.aws.steps.cluster import connect_to_cluster
 from advisor.formats.aws.writing.stack_steps import CLUSTER_STACK, Stack, look_up_stack
+from advisor.formats.cloudformation.planner.access import find_entries
 from advisor.formats.cloudformation.planner.steps import (
     StackState,
     StackSteps,
@@ -58,7 +59,7 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
 def _compare_states(edit: EditedFiles, stack: Stack, before: Tree, after: Tree) -> StackSteps:
     transition, path, history = edit.transition, edit.changed[0], History()
     old, new = ({**each, "Resources": evaluate_resources(each)} for each in (before, after))
-    entries = _find_entries(old)
+    entries = find_entries(old)
     deployed = TemplateUpdate(before, None, (), {})
     plan_steps(
         StackState(transition.before, stack, deployed, select_launch_settings(old), entries),
@@ -70,7 +71,7 @@ def _compare_states(edit: EditedFiles, stack: Stack, before: Tree, after: Tree) 
     update = update._replace(
         may_replace_nodes=bool(transition.replaces_nodes or transition.unapplied)
     )
-    entries |= _find_entries(new)
+    entries |= find_entries(new)
     state = StackState(transition.after, stack, update, select_launch_settings(new), entries)
     return plan_steps(state, History(history.entries, transition.before))
 
@@ -80,11 +81,6 @@ def _find_cluster_name(template: Tree) -> str:
     cluster = next(iter(select_resources(template, EKS_CLUSTER).values()), None)
     name = get_nested(cluster, "Properties", "Name")
     return name if isinstance(name, str) else ""
-
-
-def _find_entries(template: Tree) -> dict[str, str]:
-    entries = select_resources(template, ACCESS_ENTRY).items()
-    return {str(get_nested(entry, "Properties", "PrincipalArn")): name for name, entry in entries}
 
 
 def _describe_group_expressions(template: Tree) -> Iterator[Notice]:

@@ -89,7 +89,7 @@ def plan_change_sets(
     # Both change sets get the same sizes, so that none changes together with a version.
     path, flags = update.file[0], [*update.flags, *list_override_flags(overrides)]
     if update.held:
-        yield hold_template_versions(stack, update.file, update.held, flags, review)
+        yield hold_template_versions(stack, path, update.held, flags, review)
     command = f"{DEPLOY} --template-file {format_word(path)} --no-execute-changeset"
     yield from stack.plan_update(stack.preview_file(path, *flags), review, command)
 

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2016
+# shellcheck shell=bash disable=SC2016,SC2116
 # STACK... is --stack-name, the name, and the options of every AWS CLI call.
 
 # count_stack_nodes LOGICAL_ID SIZE STACK...: prints SIZE for a group that the stack lacks.
@@ -32,30 +32,69 @@ stage_template() {
   file=$(mktemp) && printf '%s\n' "$1" >"$file" && echo "$file"
 }
 
-# add_resource TEMPLATE LOGICAL_ID JSON: prints the template with it, indented like the next one.
-# kubectl cannot make this edit, because it drops tags such as !Ref.
-add_resource() {
-  local text=$1
-  [[ $text == *" $2:"* ]] || text=$(printf '%s\n' "$1" | awk -v "block=$2: $3" '
-    is_next && match($0, /^ +[^ #\r]/) { print substr($0, 1, RLENGTH - 1) block; is_next = 0 }
-    /^Resources:[^{]*$/ { is_next = 1 }
-    { print }') || return
-  [[ $text == *"$2:"* ]] && printf '%s\n' "$text" && return
-  report_failure "Cannot add $2: the deployed template has another layout. Update the stack with" \
-    "only that resource added, as YAML, then run this again."
+# has_stack_resources 'LOGICAL_ID...' STACK...
+has_stack_resources() {
+  local name id
+  for name in $(echo "$1"); do
+    id=$(find_stack_resource "$name" "${@:2}") || return
+    [ -z "$id" ] && echo no && return
+  done
+  echo yes
 }
 
-# hold_version TEMPLATE LOGICAL_ID CONDITION REFERENCE STACK...: prints the template with the
-# running launch template version in place of REFERENCE, if the node group meets CONDITION.
+# add_resource TEMPLATE LOGICAL_ID JSON STACK...: prints the template with it, if the stack lacks it.
+# kubectl would drop tags such as !Ref. So the line is aligned with the first key below the top-level
+# Resources, however far that is indented. Any other style fails.
+add_resource() {
+  local id
+  id=$(find_stack_resource "$2" "${@:4}") || return
+  [ -n "$id" ] && printf '%s\n' "$1" && return
+  printf '%s\n' "$1" | RESOURCE="$2: $3" awk '
+    match($0, /^ *["\047A-Za-z0-9{]/) {
+      if (top == 0) top = RLENGTH
+      if (is_next && $1 ~ /^["\047A-Za-z0-9]+:/) {
+        print substr($0, 1, RLENGTH - 1) ENVIRON["RESOURCE"]
+        added++
+      }
+      is_next = RLENGTH == top && $0 ~ /^ *["\047]?Resources["\047]? *:[ \t\r]*(#.*)?$/
+    }
+    { print }
+    END { exit (added == 1 ? 0 : 1) }' && return
+  report_failure "Cannot add $2: the deployed template is not YAML in block style. Update the" \
+    "stack with only that resource added, then run this again."
+}
+
+# set_template_version TEMPLATE LAUNCH_TEMPLATE VERSION: prints the template with VERSION in place of
+# each Fn::GetAtt for the latest one, in any style of YAML or JSON.
+set_template_version() {
+  local text=$1 version="\"$3\"" gap='[[:space:]]*' quote="[\"']?" tag='!GetAtt' forms pattern found
+  local name=${gap}${quote}$2${quote}${gap} latest=${gap}${quote}LatestVersionNumber${quote}
+  local key="${quote}Fn::GetAtt${quote}${gap}:"
+  forms="${gap}(${name}[.]${latest}|-${name}-${latest}|[[]${name},${latest}${gap},?${gap}[]])"
+  pattern="[{]${gap}${key}${forms}${gap},?${gap}[}]|(${tag}|${key})${forms}"
+  while [[ $text =~ $pattern ]]; do
+    # zsh sets MATCH instead.
+    found=${BASH_REMATCH[0]:-$MATCH}
+    text=${text//"$found"/$version}
+  done
+  found=$(printf '%s\n' "$text" | sed 's/#.*//') || return
+  pattern="GetAtt[^[:alnum:]]+${2}[^[:alnum:]]+LatestVersionNumber"
+  if [[ $found =~ $pattern ]]; then
+    report_failure "Cannot keep the version of $2. In the template, write each reference to it as" \
+      "$tag $2.LatestVersionNumber, then run this again."
+  else
+    printf '%s\n' "$text"
+  fi
+}
+
+# hold_version TEMPLATE LOGICAL_ID CONDITION LAUNCH_TEMPLATE STACK...: prints the template with the
+# running launch template version, if the node group meets CONDITION.
 hold_version() {
-  local id reference text=$1 version=''
+  local id version=''
   id=$(find_stack_resource "$2" "${@:5}") || return
   [ -z "$id" ] ||
     version=$(aws eks describe-nodegroup --cluster-name "${id%/*}" --nodegroup-name "${id#*/}" \
       "${@:7}" --query "[nodegroup] | [?$3].launchTemplate.version" --output text) || return
-  if [ -n "$version" ]; then
-    reference=$(printf '%b' "$4") version="\"$version\""
-    text=${text//"$reference"/$version}
-  fi
-  printf '%s\n' "$text"
+  [ -z "$version" ] && printf '%s\n' "$1" && return
+  set_template_version "$1" "$4" "$version"
 }

@@ -11,6 +11,7 @@ from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.rollout import plan_rollout
 from advisor.actions.editing.verified_edit import verify_texts
 from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.cloudformation.planner.access import plan_access_update
 from advisor.formats.cloudformation.planner.earlier_change_sets import associate_cidrs_first
 from advisor.formats.cloudformation.planner.libraries import KUBECONFIG, UPDATES
 from advisor.formats.cloudformation.planner.lifecycle import (
@@ -21,7 +22,7 @@ from advisor.formats.cloudformation.planner.lifecycle import (
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.step import Consent, Phase, Resource
-from tests.support.access_designs import AUDITORS, DEVELOPERS
+from tests.support.access_designs import AUDITORS, DEVELOPERS, grant
 from tests.support.fake_tools.call import ToolError
 from tests.support.stack_and_module_steps import (
     build_draft,
@@ -98,6 +99,7 @@ def test_termination_protection_follows_the_design(enable, flags):
         ("CREATE_COMPLETE", "yes", "yes", 0, ""),
         ("ROLLBACK_IN_PROGRESS", "yes", "no", 1, "Wait until"),
         ("ROLLBACK_COMPLETE", "yes", "no", 1, "run: aws cloudformation delete-stack --stack-name"),
+        ("DELETE_FAILED", "yes", "no", 1, "may still be in use"),
         ("UPDATE_IN_PROGRESS", "yes", "yes", 0, "wait stack-update-complete"),
         ("UPDATE_ROLLBACK_COMPLETE", "yes", "yes", 0, ""),
         ("UPDATE_ROLLBACK_FAILED", "yes", "yes", 1, "continue-update-rollback"),
@@ -121,11 +123,78 @@ def test_an_update_does_not_create_a_stack_that_is_in_review():
     assert run_calls(lambda _: "REVIEW_IN_PROGRESS", *STACK.begin_update()).code == 1
 
 
-@pytest.mark.parametrize("indent", ["  ", "    "])
-def test_a_cidr_is_added_at_the_indentation_of_the_deployed_template(indent):
-    text = f"Resources:  # ours\n # network\n\n{indent}Vpc: {{}}\nOutputs: {{}}"
-    run = run_calls(str, call_function(UPDATES, "add_resource", text, "Pods", '{"Type": "a"}'))
-    assert yaml.safe_load(run.output)["Resources"] == {"Pods": {"Type": "a"}, "Vpc": {}}
+def add_pods(text, physical_id=""):
+    add = call_function(UPDATES, "add_resource", text, "Pods", '{"Type": "a"}', *STACK.selector)
+    return run_calls(lambda _: physical_id, add)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Resources:  # {ours}\n # Pods: later\n\n    Vpc: {}\nOutputs:\n  Pods: {}",
+        "---\n  Metadata:\n    Resources:\n      a: b\n  Resources:\n    Vpc: {}",
+        "\"Resources\":\r\n\r\n 'Vpc': {}\r\n",
+    ],
+)
+def test_a_cidr_is_added_at_the_indentation_of_the_deployed_template(text):
+    wanted = yaml.safe_load(text) | {"Resources": {"Pods": {"Type": "a"}, "Vpc": {}}}
+    assert yaml.safe_load(add_pods(text).output) == wanted
+
+
+@pytest.mark.parametrize("text", ["Resources: {\n  Vpc: {}}", "Resources:\n  {\n  Vpc: {}}"])
+def test_a_template_in_flow_style_stops_until_the_stack_has_the_cidr(text):
+    assert (add_pods(text).code, add_pods(text, "vpc-cidr-assoc-1").code) == (1, 0)
+
+
+@pytest.mark.parametrize(("names", "found"), [("A", "yes"), ("A B", "no")])
+def test_the_stack_says_whether_the_cidrs_were_added(names, found):
+    check = call_function(UPDATES, "has_stack_resources", names, *STACK.selector)
+    assert (
+        run_calls(lambda words: "id" if "'A'" in words[-1] else "", check).output.strip() == found
+    )
+
+
+@pytest.mark.parametrize("shell", ["bash", pytest.param("zsh", marks=pytest.mark.needs("zsh"))])
+def test_a_version_is_held_however_the_template_was_reformatted(shell):
+    references = [
+        '!GetAtt "Nodes.LatestVersionNumber"',
+        "!GetAtt\r\n   Nodes.LatestVersionNumber",
+        "!GetAtt [\n  'Nodes',\n  LatestVersionNumber,\n  ]",
+        "Fn::GetAtt:\n      - Nodes\n      - LatestVersionNumber",
+        '{ "Fn::GetAtt": ["Nodes", "LatestVersionNumber"] }',
+        "Fn::GetAtt: MoreNodes.LatestVersionNumber",
+    ]
+    text = "".join(f"- {each}\n" for each in references)
+    hold = call_function(UPDATES, "set_template_version", text, "Nodes", "7")
+    held = yaml.safe_load(run_calls(str, hold, shell=shell).output)
+    assert held == [*["7"] * 5, {"Fn::GetAtt": "MoreNodes.LatestVersionNumber"}]
+
+
+@pytest.mark.parametrize(
+    ("roles", "titles"),
+    [
+        ([grant(AUDITORS, "view")], []),
+        ([], ["Check that you and an admin keep access"]),
+        ([grant(AUDITORS, "edit")], ["Save the Kubernetes groups"]),
+    ],
+)
+def test_the_folder_of_an_imported_template_gets_the_access_steps(roles, titles):
+    before = build_design(EKS | {"identity.roles": [grant(AUDITORS, "view")]})
+    template = yaml.safe_load(write_cloudformation(*(entry(AUDITORS) for _ in roles)))
+    design = build_design(EKS | {"identity.roles": roles})
+    update = plan_access_update(design, template, STACK, History([], before))
+    assert list_titles(update.before) == titles
+    if not roles:
+        assert format_calls(update.before[-1])[0] == "loses=$(echo yes)"
+
+
+def test_admin_conf_is_added_to_the_teams_gitignore_once(tmp_path):
+    (tmp_path / ".gitignore").write_text("ours")
+    for _ in range(2):
+        (tmp_path / "admin.conf").touch()
+        run_calls(str, call_function(KUBECONFIG, "set_admin_conf_aside"), folder=tmp_path)
+    ours, _, added = (tmp_path / ".gitignore").read_text().splitlines()
+    assert (ours, added) == ("ours", "/admin.conf*")
 
 
 @pytest.mark.parametrize(
@@ -182,6 +251,7 @@ def test_admin_conf_is_fetched_without_showing_it_to_run_command(tmp_path, shell
     variables = {"FAKE_FAILURE": failure, "TMPDIR": str(tmp_path)}
     run = run_calls(answer, fetch, variables=variables, shell=shell, folder=tmp_path)
     assert "secret" not in stored[0] + run.output
+    assert "/admin.conf*" in (tmp_path / ".gitignore").read_text()
     assert not list(tmp_path.glob("tmp.*"))
     if failure:
         assert (run.code, copy.exists(), "start-session" in run.output) == (1, False, True)

@@ -21,7 +21,10 @@ settle_stack() {
       echo "Waiting for an earlier update of stack $2."
       aws cloudformation wait stack-update-complete "$@" ;;
     *_IN_PROGRESS) report_failure "Stack $2 is $state. Wait until that has ended." ;;
-    CREATE_FAILED | ROLLBACK_* | DELETE_FAILED)
+    DELETE_FAILED)
+      report_failure "Stack $2 is $state, so it cannot be updated. Any cluster in it may still be" \
+        "in use. Find out from its events what is left before you delete the stack again." ;;
+    CREATE_FAILED | ROLLBACK_*)
       report_failure "Stack $2 is $state. Find the cause in its events, and turn off the deletion" \
         "protection of any cluster in it. To start again, run: aws cloudformation delete-stack $*" ;;
     UPDATE_ROLLBACK_FAILED)
