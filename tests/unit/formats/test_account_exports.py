@@ -477,7 +477,7 @@ def test_a_change_replaces_the_running_nodes_of_built_in_node_pools(preset, new,
     assert add_tag_change(empty, answer_preset(preset, {"account.tags": COLON}), first) == empty
     design = answer_preset(preset, {"account.tags": new})
     plan = add_tag_change(empty, design, History(first.entries))
-    assert "persistent volumes" in plan.notes[0]
+    assert "persistent volumes" in plan.notes[0].prose.text
     assert ("kubectl delete node" in " ".join(plan.clean_up)) == is_replaced
 
 
