@@ -478,7 +478,8 @@ def test_a_change_replaces_the_running_nodes_of_built_in_node_pools(preset, new,
     design = answer_preset(preset, {"account.tags": new})
     plan = add_tag_change(empty, design, History(first.entries))
     assert "persistent volumes" in plan.notes[0].prose.text
-    assert ("kubectl delete node" in str([step.parts for step in plan.clean_up])) == is_replaced
+    calls = [call.format() for call in list_calls(plan.clean_up)]
+    assert ("kubectl delete node" in " ".join(calls)) == is_replaced
 
 
 @pytest.mark.slow
