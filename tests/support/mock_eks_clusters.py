@@ -159,6 +159,7 @@ class EksWithNodes(MockEks):
             self._unknown_roles.remove(role)
             self._failed_stacks.append(stack_id)
         else:
+            entry["tags"] = {tag["key"]: tag["value"] for tag in entry.get("tags", ())}
             self._create(path, entry)
             for policy in entry.pop("accessPolicies", ()):
                 self._create((*path, role, "access-policies"), policy)
