@@ -24,9 +24,9 @@ SAMPLES = {
     ("eks-standard", "eksctl"): {"pool-types": ANY, "roles": ANY, "endpoint-public": False},
     ("eks-standard", "cloudformation"): {"pod-subnet-range": ANY},
     ("eks-standard", "terraform"): {"endpoint-public": False},
-    ("eks-standard", "capa"): {"pool-name": ANY, "prefix-delegation": True},
+    ("eks-standard", "capa"): {"pool-name": ANY, "pool-kind": "self-managed"},
     ("ha-kops", "kops"): {"network-encryption": "ipsec", "ingress": "gateway-api-cilium"},
-    ("ha-kops", "capa"): {"secrets-encryption": True},
+    ("ha-kops", "capa"): {"secrets-encryption": True, "bastion": True},
     ("ha-kops", "kubeadm"): {"secrets-encryption": True},
 }
 """The answers that are compared without --exhaustive."""
@@ -38,10 +38,16 @@ ONLY_IN_A_FOLDER = {
     "Delete (the )?stack": "these stacks are part of the bundle",
     "Keep node group . within": "it needs the addresses and variables of our root module",
     "Remove the temporary rules": "an earlier export may have added some",
+    "Uninstall Cluster Autoscaler": "only a folder installed that release",
+    "Mirror the files|Deploy the network and": "these need the mirrors and the stack of a folder",
     "Reconfigure the kubelets": "a folder repeats all phases of kubeadm",
 }
-WRITTEN_OTHERWISE = {("eksctl", "tags")}
-"""A folder also tags the node groups, which replaces them."""
+NOT_COMPARED = {
+    ("eksctl", "tags"): "a folder also tags the node groups, which replaces them",
+    ("kops", "control-plane-count"): "only a folder renames the control plane's instance groups",
+    ("cloudformation", "pool-os"): "a folder learns only from the stack that a group is replaced",
+    ("cloudformation", "pool-image"): "as for pool-os",
+}
 ROLES = {"identity.roles": [grant(ADMINS, "admin"), grant(AUDITORS, "admin")]}
 MORE_EDITS = {
     "identity.roles": [grant(ADMINS, "admin"), grant(DEVELOPERS, "view")],
@@ -119,7 +125,7 @@ def test_both_routes_get_the_same_safety_steps(preset, target, tmp_path, monkeyp
     faults, compared = [], []
     for question, answer in list_answers(routes.design):
         is_chosen = (question, answer) in sample or pytestconfig.getoption("exhaustive")
-        if not is_chosen or (target, question) in WRITTEN_OTHERWISE:
+        if not is_chosen or (target, question) in NOT_COMPARED:
             continue
         procedures = routes.plan(question, answer)
         if procedures is None:

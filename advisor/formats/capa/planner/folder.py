@@ -31,7 +31,7 @@ from advisor.formats.exporting.node_replacement import track_pod_addresses
 from advisor.formats.steps.calls import (
     call_program,
 )
-from advisor.formats.steps.step import Consent, Prose, Step
+from advisor.formats.steps.step import Step
 from advisor.formats.yaml.merge import apply_edits
 from advisor.formats.yaml.splice import apply_edits_to_text
 
@@ -107,8 +107,7 @@ def _update_prerequisites(
         yield resources.deploy_iam_stack(draft)
     gates = " ".join(resources.list_feature_gates(draft))
     if history.track("setting", "feature gates", gates) and gates:
-        text = f"The providers must have been installed with {gates}. If not, install them again."
-        yield Step("Check the feature gates of the providers", [Prose(text, Consent.PERSON)])
+        yield resources.ask_for_feature_gates(gates)
     for step in resources.create_key_pair(draft):
         if history.track("key pair", get_ssh_key_name(draft)):
             yield step

@@ -6,8 +6,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from advisor.catalog import Catalog
+from advisor.changes.transition import Transition
 from advisor.formats.aws.writing.api_access import describe_api_host
-from advisor.formats.capa.planner.resources import ensure_encryption_key
+from advisor.formats.capa.__init__ import WRITTEN_FOR
+from advisor.formats.capa.draft import CapaDraft, is_eks
+from advisor.formats.capa.planner import resources
 from advisor.formats.capa.planner.steps import ClusterState, plan_steps
 from advisor.formats.capa.planner.worker_groups import (
     Documents,
@@ -22,7 +25,7 @@ from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.node_replacement import changes_pod_addresses
 from advisor.formats.reader_context import get_nested, list_nested_mappings
-from advisor.formats.steps.step import Procedure, Step
+from advisor.formats.steps.step import Consent, Procedure, Prose, Step
 from advisor.model.text import printable
 
 
@@ -45,15 +48,35 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
     plan = plan_edit(before, state, transition.catalog)
     # A key that a running cluster uses must be restored, and not generated again.
     keys = () if transition.before.security.secrets_encryption else _create_keys(before, after)
-    procedure = Procedure([*keys, *plan.apply, *plan.clean_up], plan.notes, plan.variables)
+    steps = [*_ask_for_prerequisites(transition), *keys, *plan.apply, *plan.clean_up]
+    procedure = Procedure(steps, plan.notes, plan.variables)
     return Rollout.from_procedure(procedure)._replace(undrained_groups=tuple(plan.undrained_groups))
+
+
+def _ask_for_prerequisites(transition: Transition) -> Iterator[Step]:
+    """A folder creates these, but the user's role and key pair can have any name."""
+    old, new = (
+        CapaDraft(each, transition.catalog, WRITTEN_FOR)
+        for each in (transition.before, transition.after)
+    )
+    gates = list(resources.list_feature_gates(new))
+    if set(gates).difference(resources.list_feature_gates(old)):
+        yield resources.ask_for_feature_gates(" ".join(gates))
+    needs = [(resources.create_key_pair, "the EC2 key pair that sshKeyName names")]
+    if is_eks(new.design):
+        entry = "an access entry of type EC2_LINUX for the IAM role of the new nodes"
+        needs.append((resources.create_node_access_entry, entry))
+    for create, need in needs:
+        if not list(create(old)):
+            question = Prose(f"Create {need}, unless it exists.", Consent.PERSON)
+            yield from (Step(step.title, [question]) for step in create(new))
 
 
 def _create_keys(before: Documents, after: Documents) -> Iterator[Step]:
     """A new control plane node waits for the Secret that has its encryption config."""
     cluster = dict(map(identify, after)).get("Cluster", "")
     for secret in sorted(_list_key_secrets(after) - _list_key_secrets(before)):
-        yield ensure_encryption_key(secret, cluster, *list_namespace_options(after))
+        yield resources.ensure_encryption_key(secret, cluster, *list_namespace_options(after))
 
 
 def _list_key_secrets(documents: Documents) -> set[str]:
@@ -72,6 +95,11 @@ def _list_key_secrets(documents: Documents) -> set[str]:
 def plan_edit(before: Documents, state: ClusterState, catalog: Catalog) -> ChangePlan:
     """Return the steps from the manifests ``before`` to ``state``."""
     earlier = _track_groups(before, History())
+    # A MachinePool that stays does not take its former pool in AWS with it.
+    current = set(map(identify, state.documents))
+    for kind, name in sorted(set(map(identify, before)) - current):
+        if kind in ("AWSManagedMachinePool", "AWSMachinePool") and ("MachinePool", name) in current:
+            earlier.track(kind, name)
     plan_steps(replace(state, documents=before), earlier, catalog)
     return plan_steps(state, _track_groups(state.documents, History(earlier.entries)), catalog)
 

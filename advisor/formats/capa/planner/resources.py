@@ -46,7 +46,7 @@ from advisor.formats.steps.calls import (
     expand_variable,
 )
 from advisor.formats.steps.library import BASICS, Library
-from advisor.formats.steps.step import Prose, Resource, Step
+from advisor.formats.steps.step import Consent, Prose, Resource, Step
 from advisor.plan.network import GATEWAY_ENDPOINTS
 from advisor.plan.provisioning import vpc_exists
 
@@ -78,6 +78,12 @@ def list_feature_gates(draft: CapaDraft) -> Iterator[str]:
         yield "EXP_MACHINE_POOL_MACHINES=true"  # it removes a node by its Machine
     if is_eks(design) and filter_pools_by_export_kind(design, kinds.FARGATE):
         yield "EXP_EKS_FARGATE=true"
+
+
+def ask_for_feature_gates(gates: str) -> Step:
+    """Return the step that asks whether the providers have ``gates``."""
+    text = f"The providers must have been installed with {gates}. If not, install them again."
+    return Step("Check the feature gates of the providers", [Prose(text, Consent.PERSON)])
 
 
 def create_key_pair(draft: CapaDraft) -> Iterator[Step]:
