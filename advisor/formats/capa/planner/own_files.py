@@ -8,7 +8,7 @@ from dataclasses import replace
 from advisor.catalog import Catalog
 from advisor.changes.transition import Transition
 from advisor.formats.aws.writing.api_access import describe_api_host
-from advisor.formats.capa.__init__ import WRITTEN_FOR
+from advisor.formats.capa import WRITTEN_FOR
 from advisor.formats.capa.draft import CapaDraft, is_eks
 from advisor.formats.capa.planner import resources
 from advisor.formats.capa.planner.steps import ClusterState, plan_steps
