@@ -233,7 +233,7 @@ def test_a_cluster_without_routing_has_no_health_checks() -> None:
     ("before", "after", "action"),
     [
         (WITHOUT_VOLUMES, WITH_VOLUMES, "Run route-host.sh"),
-        (STORED, WITH_VOLUMES, "Run route-host.sh"),
+        (STORED, WITH_VOLUMES, "until you run route-host.sh"),
         (WITH_VOLUMES, STORED, "Remove the annotations"),
         (WITH_VOLUMES, WITH_VOLUMES, ""),
         (STORED, STORED, ""),
@@ -247,7 +247,7 @@ def test_a_change_of_the_routing_names_its_step(
     assert not add_routing_change(ChangePlan(()), plan_routing(build_design(before)), first).notes
     history = History(first.entries)
     notes = add_routing_change(ChangePlan(()), plan_routing(build_design(after)), history).notes
-    assert [action in note for note in notes] == [True] * bool(action)
+    assert [action in note.prose.text for note in notes] == [True] * bool(action)
 
 
 def test_only_an_https_check_sends_the_server_name() -> None:
