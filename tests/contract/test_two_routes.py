@@ -25,7 +25,11 @@ SAMPLES = {
     ("eks-standard", "cloudformation"): {"pod-subnet-range": ANY},
     ("eks-standard", "terraform"): {"endpoint-public": False},
     ("eks-standard", "capa"): {"pool-name": ANY, "pool-kind": "self-managed"},
-    ("ha-kops", "kops"): {"network-encryption": "ipsec", "ingress": "gateway-api-cilium"},
+    ("ha-kops", "kops"): {
+        "network-encryption": "ipsec",
+        "ingress": "gateway-api-cilium",
+        "control-plane-count": 5,
+    },
     ("ha-kops", "capa"): {"secrets-encryption": True, "bastion": True},
     ("ha-kops", "kubeadm"): {"secrets-encryption": True},
 }
@@ -44,7 +48,6 @@ ONLY_IN_A_FOLDER = {
 }
 NOT_COMPARED = {
     ("eksctl", "tags"): "a folder also tags the node groups, which replaces them",
-    ("kops", "control-plane-count"): "only a folder renames the control plane's instance groups",
     ("cloudformation", "pool-os"): "a folder learns only from the stack that a group is replaced",
     ("cloudformation", "pool-image"): "as for pool-os",
 }

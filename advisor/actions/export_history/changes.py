@@ -22,7 +22,6 @@ from advisor.errors import NotFoundError
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.change_steps import (
     add_first_steps,
-    add_retirement,
     add_steps,
     get_own_files,
 )
@@ -278,11 +277,14 @@ def _format_value(value: Any) -> str:
 
 
 def _replace_texts(export: Export, texts: Mapping[str, str]) -> Export:
-    return replace(
-        export,
-        text=texts.get(export.file, export.text),
-        files=tuple(replace(file, text=texts.get(file.name, file.text)) for file in export.files),
-    )
+    def update(files: Sequence[ExportFile]) -> tuple[ExportFile, ...]:
+        return tuple(replace(file, text=texts.get(file.name, file.text)) for file in files)
+
+    updated = replace(export, text=texts.get(export.file, export.text), files=update(export.files))
+    if export.render_deployment is None:
+        return updated
+    deployment_files = update(export.deployment_files)
+    return replace(updated, render_deployment=lambda: deployment_files)
 
 
 def _replace_regions(export: Export, regions: Mapping[str, Export]) -> Export:

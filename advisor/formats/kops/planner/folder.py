@@ -14,23 +14,27 @@ from advisor.formats.exporting.cluster_steps.common import call_aws
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.history import History
 from advisor.formats.kops import isolation
-from advisor.formats.kops.ami_pins import PIN_SCRIPT, pins_amis
+from advisor.formats.kops.ami_pins import PIN_SCRIPT, pins_amis, render_pin_script
 from advisor.formats.kops.capabilities import mirrors_assets
 from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name
 from advisor.formats.kops.planner.commands import KEEP_AMIS, KopsCluster, build_environment
+from advisor.formats.kops.planner.etcd_members import keep_member_names, warn_of_renamed_members
 from advisor.formats.kops.planner.plan import plan_steps
 from advisor.formats.kops.planner.state import ClusterState
+from advisor.formats.steps.blocks import list_definitions
 from advisor.formats.steps.calls import Call, Word, call_program, expand_variable
-from advisor.formats.steps.step import Consent, Lifecycle, Notice, Phase, Prose, Step
+from advisor.formats.steps.step import Consent, Lifecycle, Notice, Phase, Procedure, Prose, Step
+from advisor.formats.yaml.splice import apply_edits_to_text
 
 
 def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: History) -> ChangePlan:
     """Return the steps that create the cluster of ``files``, or apply them to a running one."""
     design, cluster = draft.design, KopsCluster(draft.cluster)
+    renamed = _keep_etcd_members(draft, files, history)
     state = ClusterState(
         cluster,
         draft,
-        parse_file(files, draft.file()),
+        parse_file(renamed or files, draft.file()),
         design.placement.region,
         set_up=[Step("", [cluster.log_in()], phase=Phase.CHANGE)],
         store_manifests=cluster.replace([draft.file()], adds_groups=True),
@@ -43,10 +47,30 @@ def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: His
     exists = cluster.call_function("has_kops_cluster", get_state_bucket_name(design))
     return replace(
         plan,
-        notes=[*(Notice(Prose(text)) for text in describe_api_host(design)), *plan.notes],
+        files=renamed,
+        notes=[
+            *warn_of_renamed_members(state.documents, history),
+            *(Notice(Prose(text)) for text in describe_api_host(design)),
+            *plan.notes,
+        ],
         environment=build_environment(design),
         lifecycle=Lifecycle(exists, cluster.log_in()),
     )
+
+
+def _keep_etcd_members(
+    draft: KopsExportContext, files: Mapping[str, str], history: History
+) -> dict[str, str]:
+    """Return the new text of the files that name a renamed instance group."""
+    name = draft.file()
+    edits = list(keep_member_names(parse_file(files, name), history))
+    if not edits:
+        return {}
+    texts = {name: apply_edits_to_text(files[name], edits)}
+    if pins_amis(draft.design):
+        environment = list_definitions(Procedure(environment=build_environment(draft.design)), [])
+        texts[PIN_SCRIPT] = render_pin_script(draft, parse_file(texts, name), environment).text
+    return texts
 
 
 def _prepare_instances(draft: KopsExportContext, cluster: KopsCluster) -> Iterator[Step]:
