@@ -22,6 +22,7 @@ from advisor.errors import NotFoundError
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.change_steps import (
     add_first_steps,
+    add_retirement,
     add_steps,
     get_own_files,
 )
