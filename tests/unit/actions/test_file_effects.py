@@ -108,7 +108,8 @@ def test_only_a_launch_setting_replaces_nodes(preset, target, old, new, expected
 def test_added_nodes_are_counted(preset, target, old, new):
     effects = compare(export(preset, target), old, new, preset)
     assert 0 < effects.nodes.before < effects.nodes.after
-    assert effects._replace(nodes=None) == NOTHING
+    assert all(count.before < count.after for _, count in effects.resized_groups)
+    assert effects._replace(nodes=None, resized_groups=()) == NOTHING
 
 
 @pytest.mark.parametrize(

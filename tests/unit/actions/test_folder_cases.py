@@ -20,6 +20,7 @@ from advisor.changes import Loss, LossKind
 from advisor.changes.guards import build_transition
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.plugin_lines import convert_lines
 from advisor.inputs.access import DiskAccess
 from advisor.inputs.exported_folder import read_exported_folder
 from advisor.model import paths
@@ -218,7 +219,7 @@ def test_a_script_starts_with_what_to_confirm(effects, words):
 
 def test_without_a_place_for_the_script_the_blocks_are_shown(tmp_path):
     (tmp_path / "file").touch()
-    source = ScriptSource("shop", [Command("a | b")], {})
+    source = ScriptSource("shop", convert_lines([Command("a")] * 7), {})
     problem, *blocks = move_steps_to_script(source, DesignStore(tmp_path / "file/data"), ["block"])
     assert ("No script was saved" in problem, blocks) == (True, ["block"])
 

@@ -233,7 +233,7 @@ def test_a_cluster_without_routing_has_no_health_checks() -> None:
     ("before", "after", "action"),
     [
         (WITHOUT_VOLUMES, WITH_VOLUMES, "Run route-host.sh"),
-        (STORED, WITH_VOLUMES, "until you run route-host.sh"),
+        (STORED, WITH_VOLUMES, "Run route-host.sh"),
         (WITH_VOLUMES, STORED, "Remove the annotations"),
         (WITH_VOLUMES, WITH_VOLUMES, ""),
         (STORED, STORED, ""),

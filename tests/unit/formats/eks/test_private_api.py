@@ -69,9 +69,12 @@ def test_a_cidr_gets_one_rule_if_it_is_also_listed_as_a_connected_network(target
 @pytest.mark.slow(except_first=True)
 def test_the_kubeconfig_is_written_on_the_host_that_reaches_the_api(target):
     files = list_files_with_readme(export_private(target, "bastion"))
-    readme = next(file.text for file in files if file.name == README)
-    on_that_host = readme.partition("Continue on a host")[2].partition("./addons/install.sh")[0]
-    assert "aws eks update-kubeconfig" in on_that_host
+    texts = {file.name: file.text for file in files}
+    assert "./apply.sh" in texts[README].partition("Continue on a host")[2]
+    # Every run logs in, also one that resumes on another host.
+    login = re.search(r"^  prepare (\w+)\n  open_receipts$", texts["apply.sh"], re.MULTILINE)[1]
+    body = texts["apply/steps.sh"].partition(f"{login}() {{")[2].partition("\n}")[0]
+    assert "aws eks update-kubeconfig" in body
 
 
 def test_a_public_endpoint_needs_no_rule(target):
