@@ -219,8 +219,8 @@ def _of_template(text: str, found: list[str]) -> Verdict:
 
 
 def get_region(export: Export) -> str:
-    """Return the Region in which the README's commands create the cluster."""
-    return re.findall(r"--region (\S+)", "\n".join(export.commands))[0]
+    """Return the Region in which the export's commands create the cluster."""
+    return re.findall(r"(?:--region |REGION=)([a-z][\w-]+)", "\n".join(export.commands))[0]
 
 
 def cfn_lint(text: str, region: str = "eu-central-1") -> list[str]:
