@@ -195,3 +195,18 @@ def test_an_upgrade_leaves_the_groups_out_or_needs_the_consent(tool, store, is_g
     lines = [call.format() for call in list_calls(procedure.steps)]
     assert (lines[0] == REQUIRE_CONSENT) is is_guarded
     assert [line for line in lines if "db-" in line] == []
+
+
+@pytest.mark.parametrize(
+    ("target", "kind", "consent"),
+    [
+        ("terraform", "self-managed", Consent.PERSON),
+        ("cloudformation", "self-managed", Consent.PERSON),
+        ("terraform", "managed-node-group", Consent.REVIEW),
+    ],
+)
+def test_yes_accepts_no_preview_in_which_a_new_ami_can_erase_volumes(target, kind, consent):
+    export = writing.export(target, build_design(target, {f"{DB}.kind": kind}), bundled())
+    update = plan_export_update(export, None, bundled(), is_first=True)
+    steps = update.export.folder_plan.procedure.select_steps(Phase.CHANGE)
+    assert {step.consent for step in steps} == {Consent.NONE, consent}

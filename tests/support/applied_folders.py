@@ -84,8 +84,8 @@ class AppliedFolder:
         write_export_directory(export(self.target, self.design, bundled()), self._source)
         shutil.rmtree(self.path, ignore_errors=True)
         shutil.copytree(self._source, self.path)
-        for script in (self.path / name for name in self._stubbed):
-            if script.exists():
+        for name in self._stubbed:
+            for script in list(self.path.rglob(name)):
                 script.unlink()
                 script.symlink_to(self.toolbox.directory / "client")
 

@@ -10,12 +10,19 @@ from advisor.formats.exporting.auto_mode_switch import describe_auto_mode_switch
 from advisor.formats.exporting.cluster_steps.guards import require_erasing_consent, require_variable
 from advisor.formats.exporting.erased_volumes import list_erasing_edits
 from advisor.formats.exporting.history import History
-from advisor.formats.exporting.local_volumes import REPLACED, SCALED_IN, describe_erased_volumes
+from advisor.formats.exporting.local_volumes import (
+    REPLACED,
+    SCALED_IN,
+    describe_erased_volumes,
+    list_groups_with_volumes,
+)
 from advisor.formats.exporting.node_pools import KARPENTER_NODE_CLASS, NODE_POOL
-from advisor.formats.steps.step import Consent, Notice, Procedure, Prose, Step
+from advisor.formats.steps.step import Consent, Notice, Phase, Procedure, Prose, Step
 from advisor.model.design import Design
 from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.vocabulary import PoolKind
 
+_NEW_AMI: Final = "A new AMI can replace self-managed nodes, which erases their local volumes."
 _KARPENTER_HANDOVER: Final = (
     "Stop if Karpenter still has nodes. Auto Mode cannot take over its NodePools, and these steps "
     "can remove the nodes that run it. First apply a design with node groups that can hold the "
@@ -37,6 +44,8 @@ def add_guards(
     orphaned = list(_describe_orphaned_nodes(design, history))
     undrained = [*undrained_groups, *orphaned]
     switch = describe_auto_mode_switch(design, history)
+    if design is not None and not asks_before_erasing and _has_volumes_on_floating_ami(design):
+        procedure = replace(procedure, steps=[_require_person(step) for step in procedure.steps])
     parts = [
         _explain_guard(
             require_erasing_consent(list_erasing_edits(erased, history)),
@@ -55,6 +64,26 @@ def add_guards(
         steps=[step for part in parts for step in part.steps],
         notices=[notice for part in parts for notice in part.notices],
     )
+
+
+def _has_volumes_on_floating_ami(design: Design) -> bool:
+    """Any update can give a self-managed group the latest AMI, and so replace its nodes."""
+    with_volumes = list_groups_with_volumes(design)
+    return any(
+        pool.name in with_volumes and pool.kind is PoolKind.SELF_MANAGED and not pool.custom_image
+        for pool in design.nodes.pools
+    )
+
+
+def _require_person(step: Step) -> Step:
+    """Return ``step`` of a change with reviews that ``--yes`` does not answer."""
+    if step.phase is Phase.CREATION:
+        return step
+    parts = list(step.parts)
+    for position, part in enumerate(parts):
+        if isinstance(part, Prose) and part.consent is Consent.REVIEW:
+            parts[position] = Prose(f"{_NEW_AMI} {part.text}", Consent.PERSON)
+    return replace(step, parts=parts)
 
 
 def _explain_guard(guard: Step, warnings: Sequence[str]) -> Procedure:
