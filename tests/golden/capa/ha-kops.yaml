@@ -6,8 +6,10 @@
 # The management cluster must be able to reach the API endpoint. Include its IP address in
 #   control_plane.endpoint.public_cidrs, or the cluster never finishes initializing.
 # In a management cluster with CAPA, and with the IAM roles of clusterawsadm, run:
-#   $ export AWS_REGION=eu-central-1 &&
-#     (set -o pipefail; key=$(head -c 32 /dev/urandom | base64) && printf '{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: first, secret: %s}]}}, {identity: {}}]}]}' "$key" | kubectl create secret generic ha-kops-encryption --from-file=encryption.yaml=/dev/stdin) &&
+#   $ print_random_key() { (set -o pipefail && head -c 32 /dev/urandom | base64); } &&
+#     pipe_random_key() { (key=$(print_random_key) && printf %s "${1/RANDOM_KEY/$key}" | "${@:2}"); } &&
+#     export AWS_REGION=eu-central-1 &&
+#     pipe_random_key '{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: first, secret: RANDOM_KEY}]}}, {identity: {}}]}]}' kubectl create secret generic ha-kops-encryption --from-file=encryption.yaml=/dev/stdin &&
 #     kubectl label secret ha-kops-encryption cluster.x-k8s.io/cluster-name=ha-kops &&
 #     kubectl apply -f ha-kops.yaml
 #

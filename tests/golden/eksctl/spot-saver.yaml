@@ -5,7 +5,7 @@
 # Create the cluster:
 #   $ eksctl create cluster -f spot-saver.yaml &&
 #     account=$(aws sts get-caller-identity --region eu-central-1 --query Account --output text) &&
-#     aws eks create-access-entry --cluster-name spot-saver --type EC2_LINUX --principal-arn arn:aws:iam::${account}:role/eksctl-KarpenterNodeRole-spot-saver --region eu-central-1
+#     aws eks create-access-entry --region eu-central-1 --cluster-name spot-saver --type EC2_LINUX --principal-arn arn:aws:iam::"$account":role/eksctl-KarpenterNodeRole-spot-saver
 # Not in this file: the NodePools, VPC endpoints, the KMS key for Secrets, deletion protection.
 #
 # Not exported: nodes.pools[system].purchase, nodes.pools[workers].min, identity.creator_admin,

@@ -7,7 +7,7 @@
 #   objects).
 #   $ export KOPS_STATE_STORE=s3://YOUR-STATE-BUCKET &&
 #     kops create -f dev.yaml &&
-#     (set -o pipefail; key=$(head -c 32 /dev/urandom | base64) && printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "$key" | kops create secret encryptionconfig -f - --name dev) &&
+#     { (set -o pipefail; key=$(head -c 32 /dev/urandom | base64) && printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "$key" | kops create secret encryptionconfig -f - --name dev); } &&
 #     kops update cluster --name dev --yes --admin &&
 #     kops validate cluster --name dev --wait 15m
 #

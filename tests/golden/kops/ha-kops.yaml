@@ -7,7 +7,7 @@
 #   public objects).
 #   $ export KOPS_STATE_STORE=s3://example-com-kops-state &&
 #     kops create -f ha-kops.yaml &&
-#     (set -o pipefail; key=$(head -c 32 /dev/urandom | base64) && printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "$key" | kops create secret encryptionconfig -f - --name ha-kops) &&
+#     { (set -o pipefail; key=$(head -c 32 /dev/urandom | base64) && printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources: [{resources: [secrets], providers: [{secretbox: {keys: [{name: key1, secret: %s}]}}, {identity: {}}]}]\n' "$key" | kops create secret encryptionconfig -f - --name ha-kops); } &&
 #     kops update cluster --name ha-kops --yes --admin &&
 #     kops validate cluster --name ha-kops --wait 15m
 #
