@@ -8,6 +8,8 @@ from typing import NamedTuple
 import pytest
 
 from advisor import decisions
+from advisor.catalog import bundled
+from advisor.formats.bundle.regions import derive_regional_designs
 from tests.support.access_designs import ADMINS, AUDITORS, DEVELOPERS, EKS_TARGETS, grant
 from tests.support.applied_folders import TARGETS, AppliedFolder, is_read, list_writes
 from tests.support.fake_tools.access_account import name_entry_stack
@@ -17,6 +19,7 @@ from tests.support.fake_tools.node_groups import USER_KUBECONFIG, NodeGroup
 from tests.support.fake_tools.toolbox import ScriptRun
 from tests.support.field_edits import WORKERS, build_cluster
 from tests.support.formatters import reformat_folder
+from tests.support.second_regions import STORED_STANDBY
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs("kubectl")]
 
@@ -295,3 +298,19 @@ def test_the_plan_after_four_edits_has_at_most_six_steps(tmp_path):
     )
     assert len(planned) <= 6 < len(listed), planned
     assert not folder.account.cluster.is_public
+
+
+def test_a_listed_step_creates_a_new_standby_and_leaves_a_finished_one_alone(tmp_path):
+    folder = AppliedFolder(tmp_path, "cloudformation", build_design("cloudformation"))
+    folder.edit(STORED_STANDBY)
+    assert "Create the cluster in eu-west-1" in folder.run("./apply.sh --list").output
+    # The fake account has one cluster, so only this step runs, without the primary's context.
+    (folder.design,) = derive_regional_designs(folder.design, bundled())
+    step = (
+        ". apply/library.sh; . apply/steps.sh; kubectl() { :; }; SCRATCH=$TMPDIR YES=yes\n"
+        "create_standby regions/eu-west-1"
+    )
+    first, second = folder.run(step), folder.run(step)
+    assert (first.code, second.code) == (0, 0), first.output + second.output
+    assert "finished" in folder.read_state()["receipts"]
+    assert not list_writes(second)

@@ -133,7 +133,7 @@ class AppliedFolder:
         return deepcopy(state)
 
     def _prepare(self, call: Call) -> str:
-        script = (self._source / "prepare.sh").read_text()
+        script = (self._source / call.directory.relative_to(self.path) / "prepare.sh").read_text()
         for bucket in re.findall(r"^create_bucket (\S+)", script, re.MULTILINE):
             self.account.buckets.setdefault(bucket, set())
         for name, file in re.findall(r"^deploy_stack (\S+) (\S+)", script, re.MULTILINE):
