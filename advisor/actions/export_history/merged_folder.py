@@ -25,6 +25,7 @@ from advisor.store.output_folder import FolderRecord, OutputFile, Replace
 _NO_DIGEST: Final = "merged"
 """Equals the digest of no settings, so that the resource counts as changed."""
 _WORD: Final = re.compile(r"[^\W_]+")
+_STEP_DIGEST: Final = re.compile(r"(?:REVISION=|notice-)[0-9a-f]+")
 _PADDING: Final = re.compile(r"""[ \t"']""")
 
 
@@ -95,12 +96,10 @@ def choose_replacement(file: OutputFile, found: bytes, sides: Sequence[str]) -> 
     texts = (*sides, file.data.decode(errors="replace"))
     versions = [_count_lines(side) for side in texts]
     conflict = split_conflict_sides(text)
-    if any(PurePosixPath(file.name).match(script) for script in STEP_SCRIPTS):
-        # Both sides can add the same line of a step, in different places.
-        generated = [*versions, sum(map(_count_lines, sides), Counter[str]())]
-    else:
-        generated = versions
-    if all(_is_generated(_count_lines(side), generated) for side in conflict or (text,)):
+    if all(_is_generated(_count_lines(side), versions) for side in conflict or (text,)):
+        return Replace.ALWAYS
+    has_steps = any(PurePosixPath(file.name).match(script) for script in STEP_SCRIPTS)
+    if has_steps and _has_generated_steps(conflict or (text,), texts):
         return Replace.ALWAYS
     if any(has_same_content(file.name, found, each.encode()) for each in texts if each):
         return Replace.ALWAYS
@@ -113,6 +112,19 @@ def choose_replacement(file: OutputFile, found: bytes, sides: Sequence[str]) -> 
     if is_formatted and all(_has_generated_words(each, words) for each in conflict or (text,)):
         return Replace.WITH_COPY
     return Replace.IF_UNEDITED
+
+
+def _has_generated_steps(found: Sequence[str], texts: Sequence[str]) -> bool:
+    """git also merges the lines of the record, so both sides are generated with one's warnings.
+
+    That changes their digests, and adds lines that only the other side of a conflict has.
+    """
+    lines = Counter[str]()
+    for text in found:
+        lines |= _count_lines(_STEP_DIGEST.sub("", text))
+    *sides, merged = (_count_lines(_STEP_DIGEST.sub("", text)) for text in texts)
+    # Both sides can add the same line of a step, in different places.
+    return _is_generated(lines, [*sides, merged, sum(sides, Counter[str]())])
 
 
 def _has_generated_words(text: str, versions: Sequence[Counter[str]]) -> bool:
