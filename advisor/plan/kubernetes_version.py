@@ -13,7 +13,7 @@ from advisor.model.derived_fields import is_derived
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
 from advisor.plan.facts import provisioner_version
-from advisor.versions import is_minor_in_range, minor_version, parse_major_minor
+from advisor.versions import is_minor_in_range, minor_version, parse_major_minor, parse_version
 
 _CERT_MANAGER: Final = "addons.cert_manager"
 
@@ -90,7 +90,9 @@ def may_lack_addon_releases(design: Design, catalog: Catalog, today: date) -> bo
     Past the end of support, the version itself is the problem.
     """
     version = minor_version(design.kubernetes.version)
-    if catalog.calendar.support_state(version, today, _get_component(design)) is SupportState.ENDED:
+    calendar, component = catalog.calendar, _get_component(design)
+    predates_calendar = parse_version(version) < parse_version(calendar.versions(component)[0])
+    if predates_calendar or calendar.support_state(version, today, component) is SupportState.ENDED:
         return False
     return not all(_is_in_any_range(version, ranges) for ranges in list_chart_ranges(design))
 
