@@ -183,14 +183,14 @@ async def test_an_edit_behind_the_dialog_asks_again_and_the_commands_stay(prepar
         await pilot.press("k")
         dialog = await wait_for_screen(pilot, lambda text: "maxSize: 9" in text)
         assert "nothing was written" in dialog
-        assert re.search(r"1\. Resize the node groups.*\n.* eksctl scale nodegroup", dialog)
+        assert re.search(r"1\. Resize node group .*\n.* eksctl scale nodegroup", dialog)
         await pilot.press("enter")
         await wait_for_screen(pilot, lambda text: "Written:" in text)
         assert "maxSize: 9" in Path("shop.yaml").read_text()
         Path("shop.yaml").write_text(ONE_AZ.replace("maxSize: 6", "maxSize: 11"))
         await wait_for_screen(pilot, lambda _: app.screen.shown.design.nodes.pools[0].max == 11)
         assert app.screen.shown.design.nodes.pools[0].max == 11
-        assert "1. Resize the node" in await wait_for_screen(
+        assert "1. Resize node group" in await wait_for_screen(
             pilot, lambda text: "Written:" not in text
         )
     assert "--nodes-max 9" in read_scripts(app.format_rollouts())

@@ -118,7 +118,7 @@ def app(wizard, context, searches, monkeypatch, tmp_path):
 @pytest.mark.parametrize(
     ("row", "target", "command"),
     [
-        ("Self-managed with kops", "kops", "kops create -f"),
+        ("Self-managed with kops", "kops", "kops update cluster --yes"),
         ("Recommended", "eksctl", "eksctl create cluster"),
         ("Recommended", "cloudformation", "aws cloudformation deploy"),
     ],
@@ -155,7 +155,8 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
         await user.type("shop")
         await user.press("enter", then=f"Export for {name_tool(Tool(target))}")
         await user.press("enter", then="Written")
-        assert command in user.export.current_row.source().text
+        assert user.export.current_row.source().text.endswith("/apply.sh --create")
+        assert command in (tmp_path / f"shop-{target}" / "README.md").read_text()
         design = app.work.design
 
     print(f"{target}: {user.keys} keys")  # noqa: T201 - shown with -rP
