@@ -9,7 +9,7 @@ copy_admin_conf() {
 
 # Teams commit this folder, and may have a .gitignore in it already.
 ignore_admin_conf() {
-  grep -qsF '/admin.conf*' .gitignore ||
+  [[ -f .gitignore && $(<.gitignore) == *'/admin.conf*'* ]] ||
     printf '\n%s\n%s\n' '# The key of a cluster admin' '/admin.conf*' >>.gitignore
 }
 
