@@ -2,21 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
-from typing import Final
-
 from advisor.changes.transition import GroupChange, Transition
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.local_volumes import (
+    ERASING_EDIT,
     REPLACED,
     SCALED_IN,
     WITH_VOLUMES,
+    list_erasing_edits,
     list_groups_with_volumes,
 )
 from advisor.formats.exporting.node_replacement import changes_pod_addresses
 from advisor.formats.steps.step import compute_digest
-
-_ERASING_EDIT: Final = "erasing edit"
 
 
 def find_erased_groups(transition: Transition) -> dict[str, str]:
@@ -39,7 +36,7 @@ def _classify_loss(group: GroupChange) -> str:
 
 def track_local_volumes(transition: Transition | None, history: History) -> None:
     """Record what a change erases. The earlier changes count too, as they may not be applied."""
-    for kind in (WITH_VOLUMES, REPLACED, SCALED_IN, _ERASING_EDIT):
+    for kind in (WITH_VOLUMES, REPLACED, SCALED_IN, ERASING_EDIT):
         for name in history.list_retired(kind):
             history.track(kind, name)
     if transition is not None:
@@ -48,10 +45,4 @@ def track_local_volumes(transition: Transition | None, history: History) -> None
         for name, kind in find_erased_groups(transition).items():
             history.track(kind, name)
             edit = [list_erasing_edits([name], history), sorted(transition.fields)]
-            history.track(_ERASING_EDIT, f"{name} {compute_digest(edit)}")
-
-
-def list_erasing_edits(groups: Collection[str], history: History) -> list[str]:
-    """Return settings for a receipt, which grow with each edit that erases one of ``groups``."""
-    edits = history.list_current(_ERASING_EDIT)
-    return sorted((*groups, *(edit for edit in edits if edit.rpartition(" ")[0] in groups)))
+            history.track(ERASING_EDIT, f"{name} {compute_digest(edit)}")

@@ -8,12 +8,12 @@ from typing import Final
 
 from advisor.formats.exporting.auto_mode_switch import describe_auto_mode_switch
 from advisor.formats.exporting.cluster_steps.guards import require_erasing_consent, require_variable
-from advisor.formats.exporting.erased_volumes import list_erasing_edits
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.local_volumes import (
     REPLACED,
     SCALED_IN,
     describe_erased_volumes,
+    list_erasing_edits,
     list_groups_with_volumes,
 )
 from advisor.formats.exporting.node_pools import KARPENTER_NODE_CLASS, NODE_POOL

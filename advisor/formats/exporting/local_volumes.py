@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 from typing import Final
 
+from advisor.formats.exporting.history import History
 from advisor.model.design import Design
 from advisor.model.vocabulary import InstanceStore
 
@@ -13,6 +14,7 @@ WITH_VOLUMES: Final = "local volumes"
 REPLACED: Final = "replaced local volumes"
 SCALED_IN: Final = "scaled-in local volumes"
 """The kinds under which a history lists the design's node groups."""
+ERASING_EDIT: Final = "erasing edit"
 _SUFFIXES: Final = r"(-[a-z]{2}(-gov)?-[a-z]+-\d[a-z])?(-spot)?(-[0-9a-f]{5})?"
 """The AZ, capacity type and revision that an export adds to the name of a node group."""
 
@@ -43,3 +45,9 @@ def describe_erased_volumes(groups: Sequence[str]) -> list[str]:
         "pod, so that it copies its data before the next one is evicted."
     )
     return [warning]
+
+
+def list_erasing_edits(groups: Collection[str], history: History) -> list[str]:
+    """Return settings for a receipt, which grow with each edit that erases one of ``groups``."""
+    edits = history.list_current(ERASING_EDIT)
+    return sorted((*groups, *(edit for edit in edits if edit.rpartition(" ")[0] in groups)))

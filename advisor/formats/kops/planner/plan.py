@@ -10,12 +10,12 @@ from advisor.formats.aws.steps.private_api import track_closing
 from advisor.formats.aws.writing.api_access import describe_private_endpoint
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.draft import uses_cluster_autoscaler
-from advisor.formats.exporting.erased_volumes import list_erasing_edits
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.exporting.live_counts import SCALE_IN_WARNING
 from advisor.formats.exporting.local_volumes import (
     REPLACED,
     WITH_VOLUMES,
+    list_erasing_edits,
     list_groups_with_volumes,
     select_exported_groups,
 )
