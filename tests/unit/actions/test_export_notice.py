@@ -39,6 +39,7 @@ from advisor.report.changes.node_offers import format_derivation
 from advisor.report.changes.notice import build_folder_notice
 from advisor.report.layout.screen import Screen
 from advisor.session import Session
+from advisor.store.files import compute_digest
 from advisor.store.output_folder import OutputFile, Replace, WrittenFolder
 from advisor.update_behavior import FieldUpdate, UpdateBehavior
 from tests.support.field_edits import list_edits
@@ -438,3 +439,11 @@ def test_the_changed_files_are_named_after_the_first_export():
     ]
     assert not list(describe_changed_files(build_update(new_contents=contents, is_first=True)))
     assert not list(describe_changed_files(build_update()))
+
+
+@pytest.mark.parametrize(("added", "undone"), [(b"", ()), (b"\n", (f"{MAX}: 20 -> 12",))])
+def test_only_a_file_that_changed_since_it_was_read_has_edits_of_others(tmp_path, added, undone):
+    file = tmp_path / DESIGN_FILE
+    write(tmp_path, {MAX: 20})
+    place = DesignPlace(file, digest=compute_digest(file.read_bytes() + added))
+    assert plan(tmp_path, BASE, place=place).undone == undone

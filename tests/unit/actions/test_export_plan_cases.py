@@ -53,3 +53,14 @@ def test_another_kops_release_replaces_the_nodes(old, new, replaces):
 def test_a_resized_group_has_its_own_counts():
     effects = FileEffects(nodes=Count(12, 21), resized_groups=(("web", Count(9, 18)),))
     assert list(describe_file_effects(effects)) == ['node group "web" goes from 9 to 18 nodes']
+
+
+def test_only_the_file_of_an_import_becomes_its_new_base(monkeypatch, tmp_path):
+    base, path = SimpleNamespace(edits=()), tmp_path / "own.yaml"
+    monkeypatch.setattr("advisor.actions.export.file.plan_export_write_back", lambda *_, **__: base)
+    imported = SimpleNamespace(source=SimpleNamespace(location=SimpleNamespace(path=str(path))))
+    result = ExportResult(presets.load("dev"), Export("kops", "", ()), ())
+    own, other = (plan.FileExport(result, each) for each in (path, tmp_path / "other.yaml"))
+    assert plan.plan_new_base(imported, own) is base
+    assert plan.plan_new_base(imported, other) is None
+    assert plan.plan_new_base(SimpleNamespace(source=None), own) is None

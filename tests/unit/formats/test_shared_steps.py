@@ -10,6 +10,7 @@ import pytest
 from advisor.actions.editing.rollout import guard_rollout
 from advisor.catalog import bundled
 from advisor.changes.guards import build_transition
+from advisor.formats.aws.steps.vpc_endpoints import create_vpc_endpoint
 from advisor.formats.bundle.protection_stacks import WEB_ACL_OUTPUT
 from advisor.formats.editing.rollout import Rollout
 from advisor.formats.exporting.change_plan import ChangePlan, FolderPlan
@@ -193,3 +194,8 @@ def test_only_the_first_export_with_a_notice_prints_it():
         printed.append(add_steps(Export("kops", "", ()), plan, history).folder_plan.new_notices)
         entries = history.entries
     assert printed == [["Read."], [], ["Read."]]
+
+
+def test_the_check_of_an_endpoint_is_defined_if_a_program_finds_the_vpc():
+    step = create_vpc_endpoint("s3", APPLY.calls, call_program("echo", "vpc-1"))
+    assert "has_vpc_endpoint()" in "\n".join(list_definitions(Procedure(), [step.check]))

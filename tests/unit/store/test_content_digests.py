@@ -5,6 +5,7 @@ import re
 
 import pytest
 
+from advisor.errors import AdvisorError
 from advisor.store.content_digests import compute_content_digest, has_same_content
 from advisor.store.output_folder import (
     RECORD,
@@ -89,3 +90,21 @@ def test_markdown_is_copied_if_the_record_cannot_tell(tmp_path):
     record = json.loads((tmp_path / RECORD).read_text())
     (tmp_path / RECORD).write_text(json.dumps({"sha256": record["sha256"]}))
     assert write(tmp_path, "a.md", "- b").copied == ("a.md",)
+
+
+def test_a_directory_is_not_kept_as_an_edit_of_a_file(tmp_path):
+    file = tmp_path / "a.yaml"
+    write(tmp_path, file.name, "a: 1")
+    file.unlink()
+    file.mkdir()
+    with pytest.raises(AdvisorError, match=file.name):
+        write(tmp_path, file.name, "a: 1")
+
+
+def test_a_leftover_that_became_a_directory_counts_as_edited(tmp_path):
+    file = tmp_path / "a.yaml"
+    write(tmp_path, file.name, "a: 1")
+    file.unlink()
+    file.mkdir()
+    with pytest.raises(EditedFilesError, match="no longer generated"):
+        write(tmp_path, "b.yaml", "b: 1")

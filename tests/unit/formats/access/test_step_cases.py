@@ -314,3 +314,11 @@ def test_eksctl_tags_the_stack_of_a_new_entry(tags: dict[str, str]) -> None:
     config = plan_twice(plan_eksctl, before, design)[0].calls[0].words[-1]
     assert ('"tags": {"cost-center": "007"}' in config) == bool(tags)
     assert AUDITORS in config
+
+
+def test_admins_are_not_counted_while_the_design_keeps_one() -> None:
+    kept = [grant(ADMINS, "admin")]
+    before, after = build_design("eksctl", kept + ADMIN), build_design("eksctl", kept)
+    programs = set(list_programs(plan_twice(plan_eksctl, before, after)))
+    assert "keep_own_access" in programs
+    assert not programs & {"list_remaining_admins", "require_any_admin"}

@@ -257,3 +257,13 @@ def test_admin_conf_is_fetched_without_showing_it_to_run_command(tmp_path, shell
         assert (run.code, copy.exists(), "start-session" in run.output) == (1, False, True)
     else:
         assert (copy.read_text(), copy.stat().st_mode & 0o777) == (original.read_text(), 0o600)
+
+
+@pytest.mark.parametrize(("limit", "is_read"), [(9, False), (12, True)])
+def test_a_new_maximum_keeps_the_current_size_of_a_managed_group(limit, is_read):
+    # A single group has its sizes in parameters, so the resource itself does not change.
+    scaled = EKS | {"autoscaling.engine": "cluster-autoscaler"} | workers(group_per_zone=False)
+    edits = (scaled | workers(min=3, desired=3, max=each) for each in (9, limit))
+    steps = plan_exports("cloudformation", *edits).apply
+    (create,) = (step for step in steps if step.title == CHANGE_SET[0])
+    assert any("Desired" in call for call in format_calls(create)) == is_read

@@ -119,3 +119,9 @@ def test_a_person_checks_what_cannot_be_resumed(changes, config, part):
     *_, step = list_steps(state(changes, **NO_DEFAULTS, **config), on_resume=True)
     assert step.consent is Consent.PERSON
     assert part in step.parts[-1].text
+
+
+def test_an_unknown_instance_type_does_not_hide_the_gpus_of_another():
+    groups = [group(instanceTypes=["zz9.large", "g5.xlarge"])]
+    *_, step = list_steps(state(managedNodeGroups=groups), on_resume=True)
+    assert "device plugins" in step.parts[-1].text

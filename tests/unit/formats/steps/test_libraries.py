@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 import advisor
+from advisor.formats.aws.steps.vpc_endpoints import CLUSTER_VPC
 from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.library import (
     BASICS,
@@ -16,7 +17,7 @@ from advisor.formats.steps.library import (
     read_functions,
 )
 from advisor.formats.steps.scripts import LIFECYCLE, RUNNER, render_single_script
-from advisor.formats.steps.step import Notice, Phase, Procedure
+from advisor.formats.steps.step import Notice, Phase, Procedure, Step
 from tests.support.step_scripts import shellcheck, shellcheck_files
 from tests.unit.formats.steps.sandbox import (
     REVIEW,
@@ -123,3 +124,9 @@ def test_each_kind_of_step_passes_shellcheck(empty):
     empty.export(*steps, notices=notices)
     assert not shellcheck_files(["apply.sh", "apply/steps.sh", "apply/library.sh"], empty.root)
     assert not shellcheck([render_single_script(Procedure(steps, notices))], empty.root)
+
+
+def test_a_folder_defines_the_functions_that_its_steps_call():
+    step = Step("Find the VPC", [CLUSTER_VPC])
+    assert "describe_cluster()" in render_folder(step).library
+    assert "describe_cluster()" not in render_folder().library
