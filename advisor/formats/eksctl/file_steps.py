@@ -6,8 +6,11 @@ They repeat the first step of ``planner.creation``, whose functions would not fi
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Final
 
+from advisor.formats.aws.steps.access import format_update_query, grant_policy
+from advisor.formats.aws.steps.cluster import call_eks
 from advisor.formats.aws.writing.access_entries import list_access_entries
 from advisor.formats.aws.writing.features import list_node_group_pools
 from advisor.formats.eksctl.draft import EksctlExportContext
@@ -26,9 +29,10 @@ from advisor.formats.eksctl.planner.node_platforms import admit_karpenter_nodes
 from advisor.formats.eksctl.planner.running_cluster import RunningCluster
 from advisor.formats.exporting.bundle_model.secrets_key import needs_prepared_key
 from advisor.formats.exporting.shell import format_command, quote_shell_word
+from advisor.formats.steps.calls import expand_variable
 from advisor.formats.steps.lines import Command
 from advisor.model.arns import parse_iam_arn
-from advisor.model.design import Design
+from advisor.model.design import Design, is_imported
 from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.plan.eksctl_network import is_fully_private
 from advisor.plan.provisioning import has_public_endpoint
@@ -44,11 +48,10 @@ def list_file_steps(draft: EksctlExportContext) -> Iterator[str]:
         return
     yield from list(describe_api_access_during_creation(design)) or ["Create the cluster:"]
     yield from map(Command, _list_creation_commands(draft))
+    yield from map(Command, _grant_creator_access(design))
     for step in admit_karpenter_nodes(design):
         yield from (Command(call.format()) for call in step.calls)
-    has_lesser_roles = not all(entry.is_cluster_admin for entry in list_access_entries(design))
     parts = {
-        "your own role's listed access": has_lesser_roles and not design.identity.creator_admin,
         "the node groups": uses_auto_mode(design) and list_node_group_pools(design),
         "the NodePools": uses_karpenter(design),
         "VPC endpoints": needs_endpoints_stack(design) or list_extra_gateway_endpoints(design),
@@ -77,6 +80,10 @@ def _list_creation_commands(draft: EksctlExportContext) -> Iterator[str]:
     if roles := [entry.arn for entry in list_access_entries(design)]:
         yield cluster.call_aws("sts get-caller-identity", query="Arn", into="caller").format()
         yield f"case $caller in {' '.join(map(_match_creator, roles))} *) creator='' ;; esac"
+        if is_imported(design):  # the user's file may have EKS create no entry for the creator
+            flag = "jsonpath={.accessConfig.bootstrapClusterCreatorAdminPermissions}"
+            yield f"bootstrap=$({patch} --patch '{{}}' -o '{flag}')"
+            yield "if [[ $bootstrap == false ]]; then creator=''; fi"
         others = r".accessConfig.accessEntries[?(@.principalARN!=\"$creator\")]"
         yield f"entries=$({patch} --patch '{{}}' -o \"jsonpath={{range {others}}}{{@}},{{end}}\")"
         edits.append("accessConfig: {accessEntries: [$entries]}")
@@ -89,6 +96,23 @@ def _list_creation_commands(draft: EksctlExportContext) -> Iterator[str]:
         yield f"if {create}; then {update}; else {update}; false; fi"
     else:
         yield create
+
+
+def _grant_creator_access(design: Design) -> Iterator[str]:
+    """The entry that EKS creates for ``$creator`` has only the admin access that it will lose."""
+    for entry in list_access_entries(design):
+        if design.identity.creator_admin or entry.is_cluster_admin:
+            continue
+        target = ("--cluster-name", design.name, "--principal-arn", entry.arn)
+        query = ("--query", format_update_query(entry.groups), "--output", "json")
+        update = ("--cli-input-json", expand_variable("entry"))
+        calls = [
+            *(grant_policy(design, entry.arn, policy) for policy in entry.policies),
+            replace(call_eks(design, "describe-access-entry", *target, *query), into="entry"),
+            call_eks(design, "update-access-entry", *target, *update),
+        ]
+        grants = " && ".join(call.format() for call in calls)
+        yield f"if [[ $creator == {quote_shell_word(entry.arn)} ]]; then {grants}; fi"
 
 
 def _match_creator(role: str) -> str:

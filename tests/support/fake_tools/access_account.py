@@ -150,6 +150,8 @@ class FakeAccessAccount(FakeAccessEntries):
     def cloudformation_describe_stacks(self, command: AwsCommand, call: Call) -> Response:
         if not command.get("stack-name"):
             return {"Stacks": [{"StackName": name} for name in self._entry_stacks.values()]}
+        if command.get("stack-name") in self._entry_stacks.values():
+            return {"Stacks": [{"StackStatus": "CREATE_COMPLETE"}]}
         if self.parameters is None and self.has_failed_change_set:
             return {"Stacks": [{"StackStatus": "REVIEW_IN_PROGRESS"}]}
         if self.parameters is None:

@@ -12,7 +12,9 @@ from advisor.formats.exporting.change_steps import get_own_files
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.user_access import get_oidc_login
 from advisor.formats.importer import import_file
+from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Procedure
 from advisor.formats.writing import export
 from advisor.model.company import RoleAccess
 from tests.support.access_designs import (
@@ -70,7 +72,8 @@ class Cluster:
         (self._folder / exported.file).write_text(exported.text)
         plan = exported.plan_change(get_own_files(exported), self._history)
         self._history = History(self._history.entries, design)
-        steps = [line for line in (*plan.apply, *plan.clean_up) if isinstance(line, Command)]
+        procedure = Procedure([*plan.apply, *plan.clean_up], (), plan.variables, plan.environment)
+        steps = [line for line in list_pasted_lines(procedure) if isinstance(line, Command)]
         return [c for c in exported.file_steps if isinstance(c, Command)], steps
 
     def _run(self, caller: str, commands: list[str]) -> ScriptRun:

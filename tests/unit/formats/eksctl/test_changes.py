@@ -44,7 +44,7 @@ def plan(*edits, **options):
     ("before", "after", "command"),
     [
         ({}, {"labels": {"team": "blue"}}, '{"addOrUpdateLabels": {"team": "blue"}}'),
-        ({}, {"labels": {}}, '{"removeLabels": ["team"]}'),
+        ({}, {"labels": {}}, "remove_node_label web '\"team\"'"),
         ({"taints": GPU_TAINTS}, {}, "removeTaints"),
         ({"rollout": {"max_unavailable": 2}}, {}, '{"maxUnavailable": 1}'),
         ({"auto_repair": True}, {"auto_repair": False}, '{"enabled": false}'),
@@ -68,21 +68,19 @@ def test_labels_in_user_data_need_a_new_group(group):
 
 
 @pytest.mark.parametrize(
-    ("edits", "count"),
+    ("edits", "count", "limits"),
     [
-        ([{"max": 18}], '"$((count < 3 ? 3 : count > 18 ? 18 : count))"'),
-        ([{"min": 6, "desired": 6}], '"$((count < 6 ? 6 : count > 12 ? 12 : count))"'),
-        ([{"desired": 7}], "7"),
-        ([{"desired": 7}, {"desired": 7}], "7"),
-        (
-            [{"desired": 7}, {"desired": 7, "max": 9}],
-            '"$((count < 3 ? 3 : count > 9 ? 9 : count))"',
-        ),
+        ([{"max": 18}], '"$count"', ["3 18"]),
+        ([{"min": 6, "desired": 6}], '"$count"', ["6 12"]),
+        ([{"desired": 7}], "7", []),
+        ([{"desired": 7}, {"desired": 7}], "7", []),
+        ([{"desired": 7}, {"desired": 7, "max": 9}], '"$count"', ["3 9"]),
     ],
 )
-def test_only_a_new_count_replaces_the_live_one(edits, count):
+def test_only_a_new_count_replaces_the_live_one(edits, count, limits):
     steps = plan(web(), *(web(**edit) for edit in edits))
     assert re.findall("--nodes (.*)", steps) == [count]
+    assert re.findall(r"count=\$\(read_live_size managed web (.*)\)", steps) == limits
 
 
 @pytest.mark.parametrize(
@@ -95,7 +93,7 @@ def test_only_a_new_count_replaces_the_live_one(edits, count):
 )
 def test_a_removed_group_waits_for_its_successors(after, selectors):
     steps = plan(web(), web(**after))
-    assert re.findall(r"wait_for_nodes \S+nodegroup-name(.\S+)", steps) == selectors
+    assert re.findall(r"wait_for_nodes \w+ \S+nodegroup-name(.\S+)", steps) == selectors
     assert plan(web(), web(**after), web(**after)) == steps
 
 
