@@ -98,6 +98,7 @@ def test_a_folder_gets_a_file_for_each_kind_of_machine() -> None:
     found = export_as_edit_of_original(export("kubeadm", changed, CATALOG), changed, OLD, CATALOG)
     files = {each.name: each.text for each in list_files_with_readme(found)}
     assert sorted(files) == [
+        ".gitattributes",
         "COVERAGE.md",
         "README.md",
         "change.sh",
