@@ -116,5 +116,7 @@ def test_hostile_texts_stay_texts(labels: dict[str, str], title: str, note: str)
     texts = [re.sub(r"^ *#.*$", "", each.text, flags=re.MULTILINE) for each in found.files]
     wanted = {"TOKEN", "CA_CERT_HASH", "CERTIFICATE_KEY", "ENCRYPTION_KEY"}
     assert {name for text in texts for name in re.findall(r"\$\{?(\w+)", text)} <= wanted
+    # Only the definitions of our own functions have several lines.
+    plain = export("kubeadm", load("ha-kops"), CATALOG).header
     for line in found.header:
-        assert "\n" not in line
+        assert "\n" not in line or line in plain
