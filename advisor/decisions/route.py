@@ -101,3 +101,8 @@ def get_screen_title(question: str) -> str:
 def get_route_position(question: str) -> int:
     """Return a sort key for a question ID. The questions off the route come last."""
     return _POSITIONS.get(question, len(_POSITIONS))
+
+
+def list_route_questions() -> tuple[str, ...]:
+    """Return the IDs of all questions that can be on the route, in its order."""
+    return tuple(_SCREENS)
