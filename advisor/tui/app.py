@@ -36,19 +36,11 @@ from advisor.tui.small_terminal import (
     is_action_allowed,
 )
 from advisor.tui.starting_app import StartingApp
-from advisor.tui.theme import (
-    ANSI_16_COLOR,
-    DARK,
-    THEMES,
-    ReverseCursorLineFilter,
-    derive_theme_variables,
-)
 from advisor.tui.unbound import declare_action
 
 if TYPE_CHECKING:
     from textual.actions import ActionParseResult
     from textual.dom import DOMNode
-    from textual.filter import LineFilter
     from textual.screen import Screen
 
     from advisor.inputs import LoadedDesign
@@ -69,7 +61,6 @@ class AdvisorApp(StartingApp):
     TITLE = "k8s-advisor"
     ALLOW_SELECT = False
     ENABLE_COMMAND_PALETTE = False
-    # Theme cursor colors assume plain text. Rows with muted text need a subtler highlight.
     CSS = """
     WizardScreen { background: $background; }
     #banner { height: 1; background: $panel; text-wrap: nowrap; text-overflow: ellipsis; }
@@ -84,20 +75,8 @@ class AdvisorApp(StartingApp):
         border-subtitle-color: $foreground-muted;
     }
     .pane:focus, .pane:focus-within { border: round $primary; border-title-color: $text-primary; }
-    OptionList > .option-list--option-highlighted {
-        background: $primary 15%; color: $foreground; text-style: bold;
-    }
-    OptionList:focus > .option-list--option-highlighted { background: $primary 23%; }
-    OptionList:ansi > .option-list--option-highlighted {
-        background: $background; text-style: bold underline;
-    }
-    OptionList:ansi:focus > .option-list--option-highlighted {
-        background: ansi_bright_black; text-style: bold;
-    }
-    Input:ansi > .input--cursor {
-        background: $background; color: $foreground; text-style: reverse;
-    }
     """
+    CSS += StartingApp.CSS  # Textual reads only the subclass's rules
     # Textual declares both breakpoint lists as instance variables.
     HORIZONTAL_BREAKPOINTS = [  # noqa: RUF012
         (0, TOO_NARROW),
@@ -117,39 +96,12 @@ class AdvisorApp(StartingApp):
     ]
 
     def __init__(self, opening: WizardContext | EarlyStart) -> None:
-        # With NO_COLOR, highlight the cursor line in reverse video, as in 16-color mode.
-        super().__init__(opening, ansi_color=True if "NO_COLOR" in os.environ else None)
+        super().__init__(opening)
         self.work: OpenDesign | None = None
         self._autosave: Timer | None = None
         self._export_notes: Sequence[str] = ()
         self._input_notes: Sequence[str] = ()
         self._rollouts: list[tuple[str, list[tuple[str, ...]]]] = []
-        for theme in THEMES:
-            self.register_theme(theme)
-        chosen = opening.theme or os.environ.get("TEXTUAL_THEME", "")
-        if self.no_color:
-            self.theme = ANSI_16_COLOR.name
-        elif chosen in self.available_themes:
-            self.theme = chosen
-        else:
-            few_colours = self.console.color_system in (None, "standard")
-            self.theme = (ANSI_16_COLOR if few_colours else DARK).name
-
-    def get_theme_variable_defaults(self) -> dict[str, str]:
-        """Return the variables that Textual's built-in themes lack."""
-        return derive_theme_variables(self.current_theme)
-
-    def refresh_css(self, animate: bool = True) -> None:
-        """Apply the theme. Before the first screen exists, Textual would parse all CSS twice."""
-        if self.screen_stack:
-            super().refresh_css(animate)
-        else:
-            self.stylesheet.set_variables(self.get_css_variables())
-
-    def get_line_filters(self) -> Sequence[LineFilter]:
-        """Add the reverse-video cursor filter on terminals with few colors."""
-        few = [ReverseCursorLineFilter()] if self.native_ansi_color else []
-        return [*few, *super().get_line_filters()]
 
     def run_to_end(self) -> WizardResult:
         """Run until the user quits, and return the exit code and the design to export.

@@ -13,11 +13,11 @@ from typing import TYPE_CHECKING, TypeVar
 from textual import events
 
 from advisor.errors import AdvisorError
-from advisor.tui import WizardContext, WizardResult
-from advisor.tui.base_app import BaseApp
+from advisor.tui import WizardContext
 from advisor.tui.early_start import EarlyStart, has_own_designs, is_near_exported_folder
 from advisor.tui.launch_tasks import ClustersFound, EngineLoaded, load_engine, search_clusters
 from advisor.tui.small_terminal import WizardScreen
+from advisor.tui.themed_app import ThemedApp
 
 if TYPE_CHECKING:
     from textual.screen import Screen
@@ -31,11 +31,11 @@ if TYPE_CHECKING:
 _T = TypeVar("_T")
 
 
-class StartingApp(BaseApp[WizardResult]):
+class StartingApp(ThemedApp):
     """Chooses the first screen, and moves between the start screen and the questions."""
 
-    def __init__(self, opening: WizardContext | EarlyStart, *, ansi_color: bool | None) -> None:
-        super().__init__(ansi_color=ansi_color)
+    def __init__(self, opening: WizardContext | EarlyStart) -> None:
+        super().__init__(opening)
         self._opening = opening
         self._questions: NewDesignScreen | None = None
         self._clusters_at_launch: Sequence[LocalCluster] = ()
