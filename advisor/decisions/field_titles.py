@@ -6,6 +6,7 @@ import re
 from typing import Final
 
 from advisor.decisions.registry import find_decision_by_path
+from advisor.model.text import printable
 
 _SELECTOR: Final = re.compile(r"\[[^\]]*\]")
 _SECTION_TITLES: Final = {
@@ -109,3 +110,13 @@ def name_field(path: str) -> str:
     field = generalize_path(path)
     decision = find_decision_by_path(field)
     return decision.title if decision else _TITLES.get(field) or _SECTION_TITLES.get(field, path)
+
+
+def name_setting(path: str) -> str:
+    """Return ``Instance types (batch)`` for ``nodes.pools[batch].instance_types``."""
+    title = name_field(path)
+    if title == path:  # a field without a title: spell out its path
+        words = _SELECTOR.sub("", path).replace("nodes.pools", "node group")
+        title = re.sub(r"[._]", " ", words).capitalize().replace("Etcd", "etcd")
+    item = next(iter(_SELECTOR.findall(path)), "")[1:-1]
+    return printable(f"{title} ({item})" if item else title, 300)

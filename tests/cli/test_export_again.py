@@ -49,7 +49,7 @@ def read_steps(folder):
 def test_changed_node_group_is_replaced_also_after_a_skipped_export(tmp_path):
     assert export_to(tmp_path, "eksctl") == CREATE
     output = export_to(tmp_path, "eksctl", NEW_TYPE)
-    assert "-> [m7i.2xlarge]" in output
+    assert "m6i.2xlarge -> m7i.2xlarge" in output
     assert 'node group "workers" are replaced' in output
     assert output.endswith("./apply.sh --plan")
     steps = read_steps(tmp_path)
@@ -124,7 +124,7 @@ def test_new_cluster_is_written_with_a_warning_and_copies(tmp_path, target):
     for changes in (NEW_VPC, NEW_VPC | NEW_TYPE):  # the first may never have been applied
         output, readme = export_to(tmp_path, target, changes), read_readme(tmp_path)
         assert output.startswith("Warning: this export needs a new cluster")
-        assert "network.vpc_cidr: 10.0.0.0/16 -> 10.9.0.0/16" in output
+        assert "VPC CIDR: 10.0.0.0/16 -> 10.9.0.0/16" in output
         assert readme.split("\n")[2] == "## New cluster needed"
         assert "--plan" not in output + readme
         assert "NEEDS_NEW_CLUSTER=new-" in read_steps(tmp_path)
@@ -254,7 +254,7 @@ def test_an_added_deployment_is_exported_and_named(run, tmp_path):
     for options in (["--dry-run"], []):
         done = run("export", "eksctl", "shop-recommended", "-o", "infra/", *options)
         assert done.code == 0
-        assert "workload.applications[search]: not set -> present" in done.err
+        assert "Workload applications (search): added" in done.err
 
 
 def test_nothing_is_written_if_the_change_cannot_be_described(run, tmp_path, monkeypatch):

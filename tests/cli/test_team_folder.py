@@ -12,6 +12,7 @@ import pytest
 from advisor import api
 from advisor.actions.export.design_file import DesignPlace
 from advisor.actions.import_ import import_files
+from advisor.decisions.field_titles import name_setting
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.inputs import InputOptions
 from advisor.model import paths
@@ -298,7 +299,7 @@ def test_the_creators_access_entry_counts(team):
 def test_a_change_that_no_file_shows_is_still_a_change(team):
     team.start("eksctl")
     edit_design({"etcd.expected_db_gib": 1.5})
-    assert "etcd.expected_db_gib: not set -> 1.5" in team.export()
+    assert "Expected etcd database size: not set -> 1.5 GiB" in team.export()
 
 
 @pytest.mark.slow
@@ -368,7 +369,7 @@ def test_a_saved_design_does_not_undo_an_edit_in_the_folder(team, is_exported, h
         shutil.rmtree(team.root / "author/written")
     before = read_folder()
     refusal = team.export(source="shop", code=2)
-    assert f"{TYPES}: [m7i.2xlarge] ->" in refusal
+    assert "Instance types (workers): m7i.2xlarge ->" in refusal
     assert "export eksctl infra/ -o infra/" in refusal
     assert "--overwrite" in refusal
     assert read_folder() == before
@@ -410,7 +411,7 @@ def test_sizes_in_the_variables_file_are_named_before_a_step_resizes(team):
     (FOLDER / "terraform.tfvars").write_text("workers = { min = 4, desired = 4, max = 8 }\n")
     edit_design({"nodes.pools[workers].desired": 9})
     notice = team.export().partition("Wrote")[0]
-    assert "your edits in the folder set 12 nodes" in notice
+    assert "your edits in the folder set 12 worker nodes" in notice
     assert "without the nodes that your edits" in notice
 
 
@@ -586,7 +587,7 @@ def test_one_export_repairs_the_merge_of_two_changes(team, target, seed):
     assert b"Tell the platform team" in files["infra/teardown.sh"]
     assert not (FOLDER / COPIES_FOLDER).exists()
     for path in ours | theirs:
-        assert path in said
+        assert name_setting(path) in said
     team.export()
     assert read_folder() == files
 

@@ -141,7 +141,7 @@ def plan_design_file(
     edited = _add_edited_fields(earlier, wanted) if is_edit else ()
     edits = _list_edits_by_others(current, earlier, folder, place)
     if undone := [path for path in list_different_fields(current, wanted) if _touches(path, edits)]:
-        lines = tuple(describe_difference(current, wanted, path) for path in undone)
+        lines = tuple(dict.fromkeys(describe_difference(current, wanted, path) for path in undone))
         return DesignFileUpdate(file._replace(replace=Replace.WITH_COPY), edited, lines)
     return DesignFileUpdate(file, edited)
 

@@ -16,6 +16,7 @@ from advisor.model.text import printable
 from advisor.versions import parse_version
 
 _PLACEHOLDERS: Final = "the placeholder pods that keep spare nodes running"
+_CONTROL_PLANE_GROUPS: Final = frozenset({"control-plane", "etcd"})
 
 
 class Count(NamedTuple):
@@ -32,7 +33,7 @@ class FileEffects(NamedTuple):
     """The node groups whose nodes are replaced or removed, by their name in the design."""
     added_groups: tuple[str, ...] = ()
     nodes: Count | None = None
-    """The nodes that all groups start with, if that changes."""
+    """The worker nodes that all groups start with, if that changes."""
     placeholders: Count | None = None
     """The placeholder pods, if only their number changes."""
     deleted_stores: tuple[str, ...] = ()
@@ -43,7 +44,7 @@ class FileEffects(NamedTuple):
     is_overridden: bool = False
     """Whether the user's edits that stay in the folder give it other nodes than the design has."""
     overridden_nodes: Count | None = None
-    """The nodes of the design, and those with the edits."""
+    """The worker nodes of the design, and those with the edits."""
     addon_releases: tuple[str, ...] = ()
     """Each add-on that gets another release, with both versions."""
     resizes_placeholders: bool = False
@@ -102,8 +103,8 @@ def describe_file_effects(effects: FileEffects) -> Iterator[str]:
     yield from _describe_versions(effects)
     if nodes := effects.overridden_nodes:
         yield (
-            f"your edits in the folder set {nodes.after} nodes, but any step that resizes a node "
-            f"group uses the design, which has {nodes.before}"
+            f"your edits in the folder set {nodes.after} worker nodes, but any step that resizes a "
+            f"node group uses the design, which has {nodes.before}"
         )
     for store in effects.deleted_stores:
         yield f"{printable(store, 200)} is deleted with its data"
@@ -132,7 +133,7 @@ def _describe_node_counts(effects: FileEffects) -> Iterator[str]:
     for name, (before, after) in effects.resized_groups:
         yield f'node group "{printable(name, 200)}" goes from {before} to {after} nodes'
     if (nodes := effects.nodes) and (effects.added_groups or not effects.resized_groups):
-        yield f"the node groups go from {nodes.before} to {nodes.after} nodes in total"
+        yield f"the worker nodes go from {nodes.before} to {nodes.after} in total"
 
 
 def _compare_addon_releases(old: Mapping[str, str], new: Mapping[str, str]) -> Iterator[str]:
@@ -185,7 +186,7 @@ class _GroupNames:
 
     def __init__(self, designs: Sequence[Design]) -> None:
         names = {pool.name for design in designs for pool in design.nodes.pools}
-        names |= {"control-plane", "etcd"}
+        names |= _CONTROL_PLANE_GROUPS
         self._longest_first = sorted(names, key=lambda name: (-len(name), name))
         self._cluster = _normalize(designs[0].name)
 
@@ -217,7 +218,7 @@ def _compare(
     ]
     earlier_names = {names.find(group.name) for group in old.groups.values()}
     added = (names.find(group.name) for group in new.groups.values())
-    nodes = Count(*(sum(group.nodes for group in each.groups.values()) for each in (old, new)))
+    nodes = Count(_count_workers(old, names), _count_workers(new, names))
     pods = Count(*(sum(d.replicas for d in each.placeholders.values()) for each in (old, new)))
     is_resized = any(
         each.requests != new.placeholders.get(name, each).requests
@@ -259,6 +260,11 @@ def _count_nodes(resources: WrittenResources, names: _GroupNames) -> Counter[str
         if not group.requirements:
             nodes[names.find(group.name)] += group.nodes
     return nodes
+
+
+def _count_workers(resources: WrittenResources, names: _GroupNames) -> int:
+    nodes = _count_nodes(resources, names)
+    return sum(count for name, count in nodes.items() if name not in _CONTROL_PLANE_GROUPS)
 
 
 def _compare_spare_vcpus(old: WrittenResources, new: WrittenResources) -> Count | None:

@@ -43,6 +43,7 @@ from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.design import Design
 from advisor.model.text import printable
+from advisor.recommend.main_answers import AnswerComparison, compare_main_answers
 from advisor.store.files import format_path, read_destination, read_file
 from advisor.store.folder_transaction import check_write_is_finished
 from advisor.store.output_folder import (
@@ -89,6 +90,8 @@ class FolderUpdate(NamedTuple):
     """The files that the last export generated otherwise, or not at all."""
     kept_fields: tuple[str, ...] = ()
     """The ingress settings that stay as the folder has them, instead of today's defaults."""
+    changed_answers: tuple[AnswerComparison, ...] = ()
+    """The main answers that differ between ``earlier_design`` and the exported design."""
 
     @property
     def changes_cluster(self) -> bool:
@@ -241,6 +244,7 @@ def _plan_update(
         written = replace(written, edited_leftovers=written.leftovers)
     last, design = earlier.record, export.design
     before = last.restore_design(design) if last and design else None
+    answers = compare_main_answers((before, design), catalog) if before and design else ()
     update = FolderUpdate(
         export,
         written,
@@ -253,6 +257,7 @@ def _plan_update(
         files[DESIGN_FILE].data if DESIGN_FILE in files else None,
         list_regenerated_files(files.values(), earlier),
         kept,
+        tuple(row for row in answers if row.differs),
     )
     return update, write
 

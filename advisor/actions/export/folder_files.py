@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from pathlib import PurePosixPath
 from typing import Final
 
 from advisor.actions.export.file_effects import (
@@ -27,7 +28,7 @@ from advisor.actions.export_history.earlier_export import (
 from advisor.actions.export_history.merged_folder import choose_replacement
 from advisor.actions.export_history.record import ExportRecord
 from advisor.catalog import Catalog
-from advisor.formats.exporting.folder import list_files_with_readme
+from advisor.formats.exporting.folder import README, list_files_with_readme
 from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.versions import choose_tool_release
 from advisor.formats.input_files import DESIGN_FILE
@@ -70,9 +71,8 @@ def adapt_export(
     if last and not (changes.fields or changes.fixed_fields or earlier.merged_sides):
         repeated = repeat_export(export, last, catalog, names)
         shown = restrict_to_new_cluster(repeated.export, reasons) if reasons else repeated.export
-        # A later date alone is no edit, and must not drop steps that were not applied yet.
-        shown = replace(shown, version_warning=last.version_warning, estimate=last.estimate)
-        if not list_regenerated_files(list_output_files(shown, ()), earlier):
+        # Another README alone is no edit, and must not drop steps that were not applied yet.
+        if are_only_readmes(list_regenerated_files(list_output_files(shown, ()), earlier)):
             same = replace(
                 last,
                 design=record.design,
@@ -120,6 +120,11 @@ def list_regenerated_files(files: Iterable[OutputFile], earlier: EarlierExport) 
     """Return those ``files`` that the last export generated otherwise, or not at all."""
     generated = (file for file in files if not file.is_user_owned and file.name != DESIGN_FILE)
     return tuple(f.name for f in generated if earlier.digests.get(f.name) != hash_content(f.data))
+
+
+def are_only_readmes(names: Iterable[str]) -> bool:
+    """Return whether ``names`` has no file besides the READMEs of a folder and of its Regions."""
+    return all(PurePosixPath(name).name == README for name in names)
 
 
 def _find_effects(export: Export, record: ExportRecord, earlier: EarlierExport) -> FileEffects:

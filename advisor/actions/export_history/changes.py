@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import starmap
 from typing import Any, Final, NamedTuple
 
+from advisor import decisions
 from advisor.actions.export_history.added_zones import keep_cluster_subnets
 from advisor.actions.export_history.record import ExportRecord
 from advisor.actions.export_history.target_design import convert_to_target
@@ -18,6 +18,7 @@ from advisor.changes.guards import build_transition, run_guards
 from advisor.changes.guards.access import require_remaining_admin
 from advisor.changes.transition import Transition
 from advisor.decisions.company import describe_changed_entries
+from advisor.decisions.field_titles import name_field, name_setting
 from advisor.errors import NotFoundError
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.change_steps import (
@@ -45,6 +46,8 @@ NEW_CLUSTER_FILE: Final = ".k8s-advisor-new-cluster"
 """Lists the changes that need a new cluster. Only the user knows when the old one is gone."""
 
 _MAX_VALUE_LENGTH: Final = 80
+_PRESENT: Final = "present"
+"""Stands for all fields of a node group or another list item."""
 
 
 class FieldChange(NamedTuple):
@@ -55,13 +58,23 @@ class FieldChange(NamedTuple):
     new: Any
     instruction: str = ""
     """Why the change needs a new cluster, and how to do without one."""
+    region: str = ""
+    """Set if the field is that of an additional Region's cluster."""
 
-    def describe(self, name_field: Callable[[str], str] = str) -> str:
-        """Return one line with the field, both values and any instruction."""
-        values = f"{_format_value(self.old)} -> {_format_value(self.new)}"
-        values = describe_changed_entries(self.path, self.old, self.new) or values
-        name = printable(name_field(self.path), 200)
-        return ". ".join(filter(None, (f"{name}: {values}", self.instruction)))
+    def describe(self, get_title: Callable[[str], str] = name_setting) -> str:
+        """Return one line with the field's title, both answers and any instruction."""
+        name = printable(get_title(self.path), 200)
+        if self.region:
+            name += f" in {self.region}"
+        return ". ".join(filter(None, (f"{name}: {self._describe_values()}", self.instruction)))
+
+    def _describe_values(self) -> str:
+        if entries := describe_changed_entries(self.path, self.old, self.new):
+            return entries
+        if _PRESENT in (self.old, self.new) and self.path.endswith("]"):
+            return "removed" if self.old == _PRESENT else "added"
+        old, new = _label_value(self.path, self.old), _label_value(self.path, self.new)
+        return "changed" if old == new else f"{old} -> {new}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,7 +144,7 @@ def plan_export_update(
         updated = _replace_texts(updated, plan.files)
     records = {name: region.record for name, region in regions.items() if region.record}
     fixed = [
-        change._replace(path=f"{change.path} in {name}")
+        change._replace(region=name)
         for name, region in regions.items()
         for change in region.changes.fixed_fields
     ]
@@ -192,7 +205,7 @@ def restrict_to_new_cluster(export: Export, reasons: Sequence[str]) -> Export:
 
 def _compare_identity(earlier: ExportRecord, export: Export, design: Design) -> list[FieldChange]:
     changes = (
-        FieldChange("target", earlier.target, export.target),
+        FieldChange("provisioner.tool", earlier.target, export.target),
         FieldChange("name", earlier.design.name, design.name),
         FieldChange("placement.region", earlier.design.placement.region, design.placement.region),
     )
@@ -244,7 +257,22 @@ def _compare_field(before: Design, after: Design, path: str) -> FieldChange:
 
 def describe_difference(before: Design, after: Design, path: str) -> str:
     """Return one line for a result of ``list_different_fields``."""
-    return read_difference(before, after, path).describe()
+    return widen_change(before, after, read_difference(before, after, path)).describe()
+
+
+def widen_change(before: Design, after: Design, change: FieldChange) -> FieldChange:
+    """Return the change of the whole answer or list item, if ``change`` is only a part of it."""
+    if "]." in change.path:
+        item = change.path[: change.path.rindex("].") + 1]
+        if None in (paths.find_plain(before, item), paths.find_plain(after, item)):
+            return read_difference(before, after, item)
+    if name_field(change.path) != change.path:
+        return change
+    parent = change.path
+    while parent := parent.rpartition(".")[0]:
+        if decisions.find_decision_by_path(parent):
+            return read_difference(before, after, parent)
+    return change
 
 
 def read_difference(before: Design, after: Design, path: str) -> FieldChange:
@@ -253,7 +281,7 @@ def read_difference(before: Design, after: Design, path: str) -> FieldChange:
     for design in (before, after):
         value = paths.find_plain(design, path)
         is_list_item = isinstance(value, dict) and path.endswith("]")
-        values.append("present" if is_list_item else value)
+        values.append(_PRESENT if is_list_item else value)
     return FieldChange(path, *values)
 
 
@@ -261,7 +289,7 @@ def _list_field_changes(before: Design, after: Design) -> Iterator[FieldChange]:
     old, new = ({pool.name for pool in design.nodes.pools} for design in (before, after))
     groups = {name: f"nodes.pools[{name}]" for name in sorted(old ^ new)}
     for name, path in groups.items():
-        yield FieldChange(path, *(("present", "removed") if name in old else (None, "added")))
+        yield FieldChange(path, *((_PRESENT, None) if name in old else (None, _PRESENT)))
     skipped = ("origin", *NOT_DEPLOYED)
     deployed = before.model_copy(update={name: getattr(after, name) for name in skipped})
     for change in starmap(FieldChange, paths.list_changed_fields(deployed, after)):
@@ -270,11 +298,23 @@ def _list_field_changes(before: Design, after: Design) -> Iterator[FieldChange]:
             yield change
 
 
-def _format_value(value: Any) -> str:
+def _label_value(path: str, value: Any) -> str:
+    decision = decisions.find_decision_by_path(path)
     if value is None:
-        return "not set"
-    text = value if isinstance(value, str) else json.dumps(value, default=str).replace('"', "")
+        options = decision.options if decision else ()
+        return next((option.label for option in options if option.value is None), "not set")
+    text = decisions.label(path, value) if decision else _spell_value(path, value)
     return printable(text, _MAX_VALUE_LENGTH)
+
+
+def _spell_value(path: str, value: Any) -> str:
+    """Word a field that no question asks for, which can hold any lists and mappings."""
+    if isinstance(value, list):
+        return ", ".join(_spell_value(path, each) for each in value) or "none"
+    if isinstance(value, dict) and "name" not in value:
+        entries = (f"{key}={_spell_value(path, each)}" for key, each in value.items())
+        return " ".join(entries) or "none"
+    return decisions.label(path, value)
 
 
 def _replace_texts(export: Export, texts: Mapping[str, str]) -> Export:

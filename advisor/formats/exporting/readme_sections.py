@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from itertools import takewhile
 from typing import Final
 
+from advisor.catalog import bundled
 from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT, get_folder_plan
 from advisor.formats.exporting.result import Export
 from advisor.formats.input_files import DESIGN_FILE
@@ -13,19 +14,12 @@ from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.formats.steps.step import Phase, Procedure
 from advisor.formats.steps.summary import list_notice_texts, list_numbered_steps, summarize_steps
-from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import NodePool
-from advisor.model.vocabulary import PoolKind
-from advisor.plan.layout import control_plane_zones, zones_in_use
+from advisor.model.design import Design
+from advisor.model.unknown_inputs import qualify_answer
 
 NEW_CLUSTER_HEADING: Final = Heading("New cluster needed")
 CREATE_HEADING: Final = Heading("Create the cluster")
 DETAILS_HEADING: Final = Heading(f"What {APPLY_SCRIPT} does")
-_AUTOMATIC_KINDS: Final = {
-    PoolKind.KARPENTER: "Karpenter",
-    PoolKind.AUTO_MODE: "Auto Mode",
-    PoolKind.FARGATE: "Fargate",
-}
 
 
 def list_readme_lines(export: Export) -> list[str]:
@@ -50,24 +44,15 @@ def _precedes_cluster(line: str) -> bool:
 
 
 def _describe_cluster(design: Design | None) -> Iterator[str]:
-    if design is None or is_imported(design):  # it has stand-ins for what its files do not say
+    from advisor.recommend.main_answers import list_main_answers  # only a folder needs this
+
+    if design is None:
         return
-    version, plane = design.kubernetes.version, design.control_plane
-    yield Detail(f"Kubernetes {version} in {', '.join(zones_in_use(design))}")
-    if plane.managed:
-        yield Detail("Control plane: Amazon EKS")
-    else:
-        yield Detail(f"Control plane: {len(control_plane_zones(design))} x {plane.instance_type}")
-    if groups := [f"{pool.name} ({_describe_nodes(pool)})" for pool in design.nodes.pools]:
-        yield Detail(f"Node groups: {', '.join(groups)}")
-
-
-def _describe_nodes(pool: NodePool) -> str:
-    if pool.kind in _AUTOMATIC_KINDS:
-        return _AUTOMATIC_KINDS[pool.kind]
-    count = f"{pool.min} to {pool.max}" if pool.min < pool.max else str(pool.max)
-    nodes = f"{count} x {pool.instance_types[0]}"
-    return f"{nodes} or others" if pool.instance_types[1:] else nodes
+    # Karpenter's instance types follow the prices, and a price refresh must not change the folder.
+    for answer in list_main_answers(design, bundled()):
+        yield Detail(f"{answer.title}: {answer.text}")
+    version = qualify_answer(design, "kubernetes.version", design.kubernetes.version)
+    yield Detail(f"Kubernetes: {version}")
 
 
 def _describe_change(export: Export) -> Iterator[str]:

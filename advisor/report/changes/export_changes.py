@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Collection, Iterator
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -12,6 +13,7 @@ from advisor.actions.export_history.changes import (
     FieldChange,
     describe_new_cluster,
     read_difference,
+    widen_change,
 )
 from advisor.actions.loading.workload_gaps import join_names
 from advisor.formats.exporting.folder import README
@@ -28,9 +30,10 @@ from advisor.model.design import UNREAD_SWITCHES, Application, Design, cluster_e
 from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
 from advisor.model.ingress_traffic import list_public_defaults
 from advisor.plan.replication import list_additional_cluster_regions
-from advisor.report.changes.node_pool_counts import omit_repeated_minimums
+from advisor.report.changes.node_pool_counts import name_exported_setting, omit_repeated_minimums
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
+from advisor.report.wording.fields import name_setting
 from advisor.store.output_folder import COPIES_FOLDER
 from advisor.update_behavior import UpdateBehavior
 
@@ -46,18 +49,15 @@ class ApplyCommand(Command):
     """The one command that follows an export to a folder."""
 
 
-def describe_changes(
-    update: FolderUpdate, name_field: Callable[[str], str] = str, said: Collection[str] = ()
-) -> Iterator[str]:
-    """Yield the warning, the changed fields and their effects, as prose and ``Detail``.
+def describe_changes(update: FolderUpdate, said: Collection[str] = ()) -> Iterator[str]:
+    """Yield the warning, the changed answers and their effects, as prose and ``Detail``.
 
-    Without ``name_field``, a field is named by its path in the design file. The effects in
-    ``said`` are left out.
+    The effects in ``said`` are left out.
     """
     if update.new_cluster_reasons:
         yield from describe_new_cluster(update.new_cluster_reasons)
     if update.kept_fields:
-        kept = join_names(list(map(name_field, update.kept_fields)), _MAX_FIELDS)
+        kept = join_names(list(map(name_setting, update.kept_fields)), _MAX_FIELDS)
         yield (
             f"The folder keeps its values of {kept}, because today's defaults would interrupt "
             "traffic. Only the folder's design has them, so run k8s-advisor check on the folder "
@@ -75,18 +75,33 @@ def describe_changes(
                 "you removed may have to be deleted manually."
             )
         return
-    fixed = {change.path for change in changes.fixed_fields}
-    deployed = omit_repeated_minimums(changes.fields, update.export.design)
-    fields = [*list_changed_needs(update), *(c for c in deployed if c.path not in fixed)]
-    if fields:
+    if lines := _list_changed_settings(update, changes):
         yield "Changed since the last export:"
-        yield from (Detail(change.describe(name_field)) for change in fields[:_MAX_FIELDS])
-        if len(fields) > _MAX_FIELDS:
-            yield Detail(f"and {format_count(len(fields) - _MAX_FIELDS, 'more field')}")
+        yield from map(Detail, lines[:_MAX_FIELDS])
+        if len(lines) > _MAX_FIELDS:
+            yield Detail(f"and {format_count(len(lines) - _MAX_FIELDS, 'more setting')}")
     effects = [each for each in _describe_effects(changes, update.effects) if each not in said]
     if effects and not changes.fixed_fields:
         yield "On a running cluster:"
         yield from map(Detail, effects)
+
+
+def _list_changed_settings(update: FolderUpdate, changes: ExportChanges) -> list[str]:
+    """Return the main answers and then the other settings, except those that the warning has."""
+    before, after = update.earlier_design, update.export.design
+    if before is None or after is None:
+        return []
+    stated = {change.path for change in changes.fixed_fields if not change.region}
+    lines = []
+    for row in update.changed_answers:
+        if stated.isdisjoint(row.paths):
+            old, new = (text or "does not apply" for text in row.texts)
+            lines.append(f"{row.title}: {old} -> {new}")
+            stated.update(row.paths)
+    fields = (*list_changed_needs(update), *omit_repeated_minimums(changes.fields, after))
+    others = (widen_change(before, after, each) for each in fields if each.path not in stated)
+    lines += (change.describe(partial(name_exported_setting, after)) for change in others)
+    return list(dict.fromkeys(lines))
 
 
 def describe_changed_files(update: FolderUpdate) -> Iterator[str]:
@@ -129,9 +144,9 @@ def _describe_effects(changes: ExportChanges, effects: FileEffects) -> Iterator[
     yield from describe_file_effects(effects)
     for update in changes.updates:
         if update.behavior is UpdateBehavior.MANUAL:
-            yield f"no command applies {update.path}. {update.instruction}"
+            yield f"no command applies {name_setting(update.path)}. {update.instruction}"
         elif update.behavior is UpdateBehavior.UNKNOWN:
-            yield f"the effect of {update.path} is unknown"
+            yield f"the effect of {name_setting(update.path)} is unknown"
     yield from (loss.message for loss in changes.losses)
 
 
@@ -183,7 +198,7 @@ def format_changes(
     update: FolderUpdate, screen: Screen, said: Collection[str] = ()
 ) -> Iterator[str]:
     """Yield ``describe_changes`` for a terminal."""
-    for line in describe_changes(update, said=said):
+    for line in describe_changes(update, said):
         indent = "  " if isinstance(line, Detail) else ""
         yield from screen.wrap(line, indent=indent, hanging=indent)
 

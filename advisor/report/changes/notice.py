@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor.actions.export.file_effects import FileEffects, describe_file_effects
+from advisor.actions.export.folder_files import are_only_readmes
 from advisor.actions.loading.workload_gaps import join_names
 from advisor.changes import Loss, LossKind
 from advisor.cost import Bill
@@ -79,6 +80,8 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
     paths += (change.path for change in list_changed_needs(update))
     # Descriptions and estimates change along with other settings, so they count only alone.
     paths = paths or [change.path for change in iter_undeployed_changes(before, after)]
+    if not (paths or update.changes_cluster) and are_only_readmes(names):
+        return None
     paths.sort(key=lambda path: path not in after.origin.given)  # the rest follows from those
     own_change = f"no setting, but this version of k8s-advisor writes {files} differently"
     if not names:

@@ -41,7 +41,6 @@ from advisor.report.changes.export_changes import (
     format_apply_command,
     list_apply_steps,
 )
-from advisor.report.changes.node_pool_counts import name_exported_setting
 from advisor.report.export import describe_existing_files
 from advisor.report.layout.text import format_count
 from advisor.store.files import format_path
@@ -138,7 +137,7 @@ async def write_export_to(
             case FolderExport(folder=planned):
                 update, export = planned.update, planned.update.export
                 notes += describe_changed_files(update)
-                notes += describe_changes(update, partial(name_exported_setting, export.design))
+                notes += describe_changes(update)
                 notes += describe_existing_files(path, update.written)
                 if not await write_folder(app, planned, work):
                     return None

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
@@ -20,7 +19,6 @@ from advisor.formats.steps.lines import Detail
 from advisor.model.text import printable
 from advisor.report.changes.export_changes import describe_changed_files, describe_changes
 from advisor.report.changes.node_offers import describe_kept_nodes
-from advisor.report.changes.node_pool_counts import name_exported_setting
 from advisor.report.changes.notice import build_folder_notice
 from advisor.report.layout.text import format_count
 from advisor.store.output_folder import COPIES_FOLDER, EditedFilesError
@@ -68,8 +66,7 @@ async def _accepts_changes(
     if notice is None:
         return True
     kept = await work.compute(lambda session: offer_keeping_nodes(preview, session.start_variant))
-    name_field = partial(name_exported_setting, preview.export.design)
-    changes = describe_changes(preview, name_field, notice.named_effects)
+    changes = describe_changes(preview, notice.named_effects)
     details = [f"  {line}" if isinstance(line, Detail) else line for line in changes]
     details += describe_changed_files(preview)
     if preview.written.copied:

@@ -13,6 +13,7 @@ from advisor.actions.export.folder import FolderUpdate
 from advisor.actions.export.node_offers import offer_deriving_again, offer_keeping_nodes
 from advisor.actions.export_history.changes import ExportChanges, FieldChange, read_difference
 from advisor.actions.export_history.record import ExportRecord, parse_record, serialize_record
+from advisor.catalog import bundled
 from advisor.changes import Loss, LossKind
 from advisor.errors import AdvisorError
 from advisor.formats.exporting.result import Export
@@ -28,6 +29,7 @@ from advisor.model.folder_design import (
     list_different_fields,
 )
 from advisor.recommend.answers import get_question
+from advisor.recommend.main_answers import compare_main_answers
 from advisor.report.changes.export_changes import (
     describe_changed_files,
     describe_changes,
@@ -111,7 +113,7 @@ def test_a_default_that_loading_makes_unknown_is_no_change():
     assert not list(iter_undeployed_changes(build(), loaded))
     assert len(list(iter_undeployed_changes(loaded, build()))) == len(UNREAD_SWITCHES)
     (change,) = iter_undeployed_changes(build(privileged=True), loaded)
-    assert change.describe() == "workload.applications[web].privileged: true -> not set"
+    assert change.describe() == "Workload applications privileged (web): yes -> not set"
     assert list(iter_undeployed_changes(build(), build(privileged=True)))
 
 
@@ -119,7 +121,7 @@ def test_an_added_application_is_one_line():
     before = paths.replace(BASE, {"workload.applications": [{"name": "web"}]})
     after = paths.replace(BASE, {"workload.applications": [{"name": "web"}, {"name": "search"}]})
     assert list(describe_changes(build_update(after, before)))[1:] == [
-        "workload.applications[search]: not set -> present"
+        "Workload applications (search): added"
     ]
 
 
@@ -128,7 +130,7 @@ def test_the_notice_counts_the_settings_that_are_listed_below_it():
     after = paths.replace(BASE, {"workload.pods": 600, estimate: 9000, "title": "Shop"})
     values = {"after": record_estimates(after, [estimate]), "changes": ExportChanges((NAT,))}
     _, *listed = describe_changes(build_update(**values))
-    assert listed == [f"workload.pods: {BASE.workload.pods} -> 600", NAT.describe()]
+    assert listed == [f"Size in pods: {BASE.workload.pods} pods -> 600 pods", NAT.describe()]
     assert set(notice(**values).changes.split(", ")) == {"Size in pods", "NAT gateways"}
 
 
@@ -137,6 +139,23 @@ def test_a_new_cluster_has_no_effects_on_the_running_one(fixed_fields, is_listed
     changes = ExportChanges((NAT,), fixed_fields=fixed_fields)
     lines = list(describe_changes(build_update(changes=changes, effects=REPLACED)))
     assert ("On a running cluster:" in lines) is is_listed
+
+
+def test_the_main_answers_lead_and_are_not_repeated():
+    flow_logs = FieldChange("network.flow_logs", True, False)
+    after = paths.replace(BASE, {NAT.path: NAT.new, flow_logs.path: False})
+    rows = [row for row in compare_main_answers((BASE, after), bundled()) if row.differs]
+    update = build_update(after, changes=ExportChanges((flow_logs, NAT)), changed_answers=rows)
+    assert list(describe_changes(update))[1:] == [
+        "Egress: One NAT gateway per AZ -> Single NAT gateway",
+        "VPC Flow Logs: Enabled -> Disabled",
+    ]
+    fixed = update._replace(changes=ExportChanges((flow_logs, NAT), fixed_fields=(NAT,)))
+    assert list(describe_changes(fixed))[1:] == ["VPC Flow Logs: Enabled -> Disabled"]
+
+
+def test_other_readmes_alone_have_no_notice():
+    assert notice(regenerated=("README.md", "regions/eu-west-1/README.md")) is None
 
 
 def test_a_first_export_lists_no_changes():
@@ -213,7 +232,7 @@ def lose(kind):
         ({"updates": (FieldUpdate("a", UpdateBehavior.UNKNOWN, ""),)}, FileEffects(),
          "the effect of some settings is unknown"),
         ({"updates": (FieldUpdate("a", UpdateBehavior.IN_PLACE, ""),)}, FileEffects(), NOTHING),
-        ({}, FileEffects(nodes=Count(6, 9)), "the node groups go from 6 to 9 nodes in total"),
+        ({}, FileEffects(nodes=Count(6, 9)), "the worker nodes go from 6 to 9 in total"),
         ({}, FileEffects(added_groups=tuple("abc")), '; node group "c" is added'),
         ({}, FileEffects(added_groups=tuple("abcd")), '"c" is added; and 1 more below'),
     ],
@@ -304,7 +323,7 @@ def test_a_design_from_elsewhere_undoes_only_the_fields_that_were_edited(tmp_pat
     write(tmp_path, {MAX: 20})
     other = paths.replace(BASE, {DOMAIN: "a.acme.test"})
     planned = plan(tmp_path, other)
-    assert planned.undone == (f"{MAX}: 20 -> 12",)
+    assert planned.undone == ("Maximum node count (workers): 20 nodes -> 12 nodes",)
     assert (planned.file.replace, planned.edited_fields) == (Replace.WITH_COPY, ())
     agreeing = plan(tmp_path, paths.replace(other, {MAX: 20}))
     assert (agreeing.undone, agreeing.file.replace) == ((), Replace.ALWAYS)
@@ -327,7 +346,7 @@ def test_a_design_from_elsewhere_undoes_only_the_fields_that_were_edited(tmp_pat
 def test_an_added_or_removed_group_is_one_edit(tmp_path):
     pools = paths.get_plain(BASE, "nodes.pools")
     two = write(tmp_path, {"nodes.pools": [*pools, pools[0] | {"name": "batch"}]})
-    assert plan(tmp_path, BASE).undone == ("nodes.pools[batch]: present -> not set",)
+    assert plan(tmp_path, BASE).undone == ("Node group (batch): removed",)
     assert plan(tmp_path, paths.replace(two, {"nodes.pools[batch].max": 30})).undone
     assert plan(tmp_path, paths.replace(two, {MAX: 30})).undone == ()
 
@@ -427,7 +446,7 @@ def test_the_steps_of_another_region_follow_those_of_the_primary(before, file, s
 def test_the_details_have_only_the_effects_that_the_notice_leaves_out(groups, repeated):
     effects = FileEffects(tuple(groups))
     said = notice(effects=effects).named_effects
-    details = list(describe_changes(build_update(effects=effects), str, said))
+    details = list(describe_changes(build_update(effects=effects), said))
     assert [line.split('"')[1] for line in details[1:]] == repeated
     assert bool(details) == bool(repeated)
 
@@ -441,7 +460,10 @@ def test_the_changed_files_are_named_after_the_first_export():
     assert not list(describe_changed_files(build_update()))
 
 
-@pytest.mark.parametrize(("added", "undone"), [(b"", ()), (b"\n", (f"{MAX}: 20 -> 12",))])
+@pytest.mark.parametrize(
+    ("added", "undone"),
+    [(b"", ()), (b"\n", ("Maximum node count (workers): 20 nodes -> 12 nodes",))],
+)
 def test_only_a_file_that_changed_since_it_was_read_has_edits_of_others(tmp_path, added, undone):
     file = tmp_path / DESIGN_FILE
     write(tmp_path, {MAX: 20})

@@ -86,7 +86,7 @@ def write(folder, changes=None, run=update_export_directory):
         ),
         "a fixed field": (SERVICES, "eksctl", list(SERVICES), list(SERVICES), ()),
         "another name": ({"name": "store"}, "eksctl", [], ["name"], ()),
-        "another target": ({}, "cloudformation", [], ["target"], ()),
+        "another target": ({}, "cloudformation", [], ["provisioner.tool"], ()),
     },
 )
 def test_what_has_changed(changes, target, fields, fixed, replaced):
@@ -97,13 +97,29 @@ def test_what_has_changed(changes, target, fields, fixed, replaced):
     assert found.replaced_groups == replaced
 
 
+NAT, CIDRS = "network.nat.mode", "control_plane.endpoint.public_cidrs"
+
+
 @named_cases(
     "changes, path, line",
     {
-        "a value": ({f"{WORKERS}.max": 99}, f"{WORKERS}.max", "-> 99"),
-        "a list": (TYPES, f"{WORKERS}.instance_types", "-> [m7i.2xlarge]"),
+        "a value": ({f"{WORKERS}.max": 99}, f"{WORKERS}.max", "-> 99 nodes"),
+        "a list": (TYPES, f"{WORKERS}.instance_types", "-> m7i.2xlarge"),
         "a text": ({"title": "a b"}, "title", "-> a b"),
-        "a removed group": ({f"{WORKERS}.name": "apps"}, WORKERS, ": present -> not set"),
+        "a removed group": ({f"{WORKERS}.name": "apps"}, WORKERS, "Node group (workers): removed"),
+        "an option": ({NAT: "single"}, NAT, "One NAT gateway per AZ -> Single NAT gateway"),
+        "an emptied list": ({CIDRS: []}, CIDRS, "API allowlist (CIDRs): 192.88.99.0/24 -> none"),
+        "a switch": ({"addons.cert_manager": False}, "addons.cert_manager", ": yes -> no"),
+        "a share": (
+            {f"{WORKERS}.purchase": "on-demand"},
+            f"{WORKERS}.purchase.on-demand",
+            "Node purchase option (workers): 50% Savings Plan, 50% On-Demand -> On-Demand",
+        ),
+        "a field of a removed item": (
+            {"load_balancing.gateways": []},
+            "load_balancing.gateways[public].name",
+            "gateways (public): removed",
+        ),
     },
 )
 def test_a_difference_is_one_line(changes, path, line):
@@ -111,8 +127,9 @@ def test_a_difference_is_one_line(changes, path, line):
 
 
 def test_a_change_names_its_instruction():
-    assert FieldChange("a", 1, None, "Do this.").describe() == "a: 1 -> not set. Do this."
-    assert FieldChange("a", 1, 2).describe() == "a: 1 -> 2"
+    assert FieldChange("a", 1, None, "Do this.").describe() == "A: 1 -> not set. Do this."
+    assert FieldChange("a", 1, 2).describe() == "A: 1 -> 2"
+    assert FieldChange("a", 1, 2, region="eu-west-1").describe() == "A in eu-west-1: 1 -> 2"
 
 
 @named_cases(

@@ -327,3 +327,11 @@ def test_the_settings_of_a_machine_pool_that_replace_its_nodes(key):
 )
 def test_a_file_that_was_edited_into_another_shape_has_an_unknown_effect(text):
     assert compare({"a.yaml": text}, "old", "new") == FileEffects(unread_files=("a.yaml",))
+
+
+def test_the_total_counts_no_control_plane_node():
+    groups = "---\n".join(
+        f"kind: InstanceGroup\nmetadata: {{name: {name}}}\nspec: {{minSize: {size}}}\n"
+        for name, size in (("control-plane-eu-central-1a", 1), ("workers", 3))
+    )
+    assert compare({"a.yaml": groups}, "minSize: 3", "minSize: 6", "ha-kops").nodes == Count(3, 6)

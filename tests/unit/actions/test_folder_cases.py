@@ -163,7 +163,7 @@ def test_one_entry_of_the_record_marks_a_derived_design(path):
     "effects, words",
     {
         "a downgrade": (FileEffects(older_version="1.33"), "go back to Kubernetes 1.33"),
-        "edited sizes": (FileEffects(overridden_nodes=Count(6, 9)), "set 9 nodes"),
+        "edited sizes": (FileEffects(overridden_nodes=Count(6, 9)), "set 9 worker nodes"),
     },
 )
 def test_effects_of_edited_files(effects, words):

@@ -8,7 +8,9 @@ import pytest
 from advisor import api
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
+from advisor.formats.exporting import readme_sections
 from advisor.formats.writing import export
+from advisor.recommend.main_answers import list_main_answers
 from advisor.report.changes.export_changes import list_apply_steps
 from tests.support.exported_folders import answer_preset, list_text
 
@@ -29,12 +31,30 @@ def test_the_first_screen_has_the_cost_of_the_folder(tmp_path, preset, target, c
     update_export_directory(exported, tmp_path, bundled())
     start, block, rest = (tmp_path / "README.md").read_text().split("```", 2)
     assert f"${api.cost(api.load(tmp_path)).monthly_usd:,.2f} a month" in start
-    assert start.count("\n") < 30
+    assert start.count("\n") < 42
     assert block == "sh\n./apply.sh --create\n"
     assert f"`{command}" in rest
     pasted = "\n".join(exported.commands)
     assert command in pasted
     assert not re.search("mark_creation|k8s-advisor-steps", pasted)
+
+
+def test_the_readme_starts_with_the_main_answers(tmp_path):
+    rows = list_main_answers(write(tmp_path).export.design, bundled())
+    summary = "".join(f"- {row.title}: {row.text}\n" for row in rows)
+    assert summary in (tmp_path / "README.md").read_text().partition("\n## ")[0]
+
+
+def test_the_readme_of_an_earlier_release_is_no_change_and_keeps_its_warning(tmp_path, monkeypatch):
+    other_type = {"nodes.pools[workers].instance_types": ["m7i.2xlarge"]}
+    with monkeypatch.context() as earlier:
+        earlier.setattr(readme_sections, "_describe_cluster", lambda _: ["Another summary."])
+        write(tmp_path)
+        write(tmp_path, other_type)
+    update = write(tmp_path, other_type)
+    assert [name for name, _ in update.new_contents] == ["README.md"]
+    assert not update.changes_cluster
+    assert 'node group "workers" are replaced' in (tmp_path / "README.md").read_text()
 
 
 def test_the_cost_changes_only_with_the_design(tmp_path):
