@@ -24,28 +24,24 @@ from advisor.model.node_zones import count_node_zones
 
 
 class RouteScreen(NamedTuple):
-    """The questions that are shown together, by ID. They belong to one wizard step."""
+    """The questions behind one main answer, by ID. They belong to one wizard step."""
 
     title: str
     questions: tuple[str, ...]
 
 
-COMPANY_SCREEN: Final = "Access, tags and account"
-
-OPENING_QUESTIONS: Final = frozenset({"zone-count"})
-"""Their screens open at them, because the rows above are among a new design's first answers."""
+COMPANY_SCREEN: Final = "Access"
 
 ROUTE: Final = (
-    RouteScreen(
-        "Requirements and workload",
-        ("survive-zone-loss", "budget", "pods", "cpu-requests", "memory-requests"),
-    ),
-    RouteScreen("Region and AZs", ("region", "zone-count", "zone-loss-capacity")),
-    RouteScreen("Control plane", ("control-plane",)),
-    RouteScreen("Control plane nodes", ("control-plane-count",)),
+    RouteScreen("Goals", ("survive-zone-loss", "budget")),
+    RouteScreen("Size", ("pods", "cpu-requests", "memory-requests")),
+    RouteScreen("Region", ("region",)),
+    RouteScreen("AZs", ("zone-count", "zone-loss-capacity")),
+    RouteScreen("Platform", ("control-plane",)),
+    RouteScreen("Control plane", ("control-plane-count",)),
     RouteScreen("etcd", ("etcd-topology", "etcd-members")),
     RouteScreen(
-        "VPC and addresses",
+        "VPC",
         ("vpc-range", "vpc", "subnets", "secondary-ranges", "peer-ranges", "ip-family",
          "pod-subnet-range", "pod-range", "service-range"),
     ),
@@ -58,7 +54,7 @@ ROUTE: Final = (
         "Traffic", ("protocols", "clients", "client-ip", "east-west-traffic", "zone-aware-routing")
     ),
     RouteScreen("Load balancer", ("load-balancer",)),
-    RouteScreen("Ingress controller", ("ingress",)),
+    RouteScreen("Ingress", ("ingress",)),
     RouteScreen("Autoscaler", ("autoscaler",)),
     RouteScreen("Nodes", ("pools",)),  # no decision: the wizard shows all node groups here
     RouteScreen(
@@ -101,8 +97,3 @@ def get_screen_title(question: str) -> str:
 def get_route_position(question: str) -> int:
     """Return a sort key for a question ID. The questions off the route come last."""
     return _POSITIONS.get(question, len(_POSITIONS))
-
-
-def list_route_questions() -> tuple[str, ...]:
-    """Return the IDs of all questions that can be on the route, in its order."""
-    return tuple(_SCREENS)

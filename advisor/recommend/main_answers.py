@@ -5,14 +5,14 @@ The wizard, comparisons, the preview of a write and an export's README all show 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions import Decision
 from advisor.decisions.conditions import has_private_nodes
-from advisor.decisions.route import is_on_route, list_route_questions
+from advisor.decisions.route import ROUTE, is_on_route
 from advisor.model.api_access import has_public_api
 from advisor.model.assumed_fields import Certainty, is_stand_in, knowledge
 from advisor.model.derived_fields import NODE_GROUPS
@@ -67,13 +67,6 @@ class _Statement(NamedTuple):
 
     text: str
     paths: tuple[str, ...] = ()
-
-
-class _Row(NamedTuple):
-    question: str
-    title: str
-    describe: Callable[[Design, Catalog], Iterator[_Statement]] | None = None
-    """None if the answer to ``question`` says it all."""
 
 
 def _get_decision(question: str) -> Decision:
@@ -222,55 +215,32 @@ def _describe_access(design: Design, _: Catalog) -> Iterator[_Statement]:
         yield _state("authentication", design)
 
 
-_ROWS: Final = (
-    _Row("survive-zone-loss", "Goals", _describe_goals),
-    _Row("pods", "Size", _describe_size),
-    _Row("region", "Region"),
-    _Row("zone-count", "AZs", _describe_zones),
-    _Row("control-plane", "Platform"),
-    _Row("control-plane-count", "Control plane"),
-    _Row("etcd-topology", "etcd", _describe_etcd),
-    _Row("vpc-range", "VPC", _describe_vpc),
-    _Row("endpoint-public", "API access", _describe_api_access),
-    _Row("node-subnets", "Egress", _describe_egress),
-    _Row("cni", "CNI"),
-    _Row("protocols", "Traffic", _describe_traffic),
-    _Row("load-balancer", "Load balancer"),
-    _Row("ingress", "Ingress"),
-    _Row("autoscaler", "Autoscaler"),
-    _Row(NODES, "Nodes", _describe_nodes),
-    _Row("roles", "Access", _describe_access),
-)
-"""Each row also stands for the route's questions between its own and that of the next row."""
-
-
-def _group_route_questions() -> dict[str, tuple[str, ...]]:
-    route = list_route_questions()
-    starts = [route.index(row.question) for row in _ROWS]
-    stops = [*starts[1:], len(route)]
-    return {route[start]: route[start:stop] for start, stop in zip(starts, stops, strict=True)}
-
-
-_QUESTIONS: Final = _group_route_questions()
-_ROW_BY_QUESTION: Final = {each: first for first, group in _QUESTIONS.items() for each in group}
-
-
-def find_main_question(question: str) -> str | None:
-    """Return the first question of the row for ``question``, or None if it is off the route."""
-    return _ROW_BY_QUESTION.get(question)
+_DESCRIPTIONS: Final[Mapping[str, Callable[[Design, Catalog], Iterator[_Statement]]]] = {
+    "survive-zone-loss": _describe_goals,
+    "pods": _describe_size,
+    "zone-count": _describe_zones,
+    "etcd-topology": _describe_etcd,
+    "vpc-range": _describe_vpc,
+    "endpoint-public": _describe_api_access,
+    "node-subnets": _describe_egress,
+    "protocols": _describe_traffic,
+    NODES: _describe_nodes,
+    "roles": _describe_access,
+}
+"""By the first question of a screen. The other screens have only one question."""
 
 
 def list_main_answers(design: Design, catalog: Catalog) -> tuple[MainAnswer, ...]:
-    """Return the rows that apply to ``design``."""
+    """Return a row for each screen of the route that applies to ``design``."""
     answers = []
-    for row in _ROWS:
-        if not any(_is_asked(question, design) for question in _QUESTIONS[row.question]):
+    for title, questions in ROUTE:
+        if not any(_is_asked(question, design) for question in questions):
             continue
-        parts = list(row.describe(design, catalog)) if row.describe else []
-        parts = parts or [_state(row.question, design)]
+        describe = _DESCRIPTIONS.get(questions[0])
+        parts = list(describe(design, catalog)) if describe else [_state(questions[0], design)]
         text = printable(", ".join(part.text for part in parts if part.text), _MAX_TEXT_LENGTH)
         paths = tuple(path for part in parts for path in part.paths)
-        answers.append(MainAnswer(row.question, row.title, text, paths))
+        answers.append(MainAnswer(questions[0], title, text, paths))
     return tuple(answers)
 
 
@@ -283,7 +253,7 @@ def compare_main_answers(
         for design in designs
     ]
     rows = []
-    for question, title, _ in _ROWS:
+    for title, (question, *_) in ROUTE:
         found = [answers[question] for answers in lists if question in answers]
         if not found:
             continue

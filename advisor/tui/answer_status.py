@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from advisor.session import Session
 
 _PLANNED_CIDRS: Final = ("vpc-range", "pod-range", "pod-subnet-range", "service-range")
+_SUPPLIED_BY_USER: Final = ("api-ranges", "vpc-range", "subnets")
 _EXAMPLE_ALLOWLIST_RULE: Final = "CP-033"
 _OPEN_ENDPOINT_RULE: Final = "CP-009"
 _OPEN_ENDPOINT_LABEL: Final = "Enabled (open to any IP)"
@@ -36,7 +37,9 @@ def add_answer_status(question: WizardQuestion, session: Session) -> WizardQuest
     if decision is None or question.assumed:
         return question
     question = fill_in_empty_answer(question, design, session.catalog)
-    status = _find_open_status(decision, session) or _find_status(decision, question.pool, session)
+    status = _find_open_status(decision.id, session) or _find_status(
+        decision, question.pool, session
+    )
     can_follow = status is AnswerStatus.GIVEN and _is_planned(decision, design)
     return replace(question, status=status, can_follow=can_follow)
 
@@ -73,17 +76,22 @@ def fill_in_empty_answer(
     return replace(question, answer=answer) if answer else question
 
 
-def _find_open_status(decision: Decision, session: Session) -> AnswerStatus | None:
+def list_open_questions(session: Session) -> list[str]:
+    """Return the IDs of the route's questions that still need a value from the user."""
+    return [each for each in _SUPPLIED_BY_USER if _find_open_status(each, session)]
+
+
+def _find_open_status(question: str, session: Session) -> AnswerStatus | None:
     """Return the status of a value that only the user can supply, while the design lacks it."""
     design, network = session.design, session.design.network
-    if decision.id == "api-ranges":
+    if question == "api-ranges":
         rules = (finding.rule for finding in session.evaluation.findings.fired)
         return AnswerStatus.EXAMPLE if _EXAMPLE_ALLOWLIST_RULE in rules else None
     if not network.vpc_id or network.subnets or is_imported(design):
         return None
-    if decision.id == "vpc-range" and decision.path not in design.origin.given:
+    if question == "vpc-range" and "network.vpc_cidr" not in design.origin.given:
         return AnswerStatus.EXAMPLE if network.vpc_cidr == _DEFAULT_VPC_CIDR else None
-    return AnswerStatus.MISSING if decision.id == "subnets" else None
+    return AnswerStatus.MISSING if question == "subnets" else None
 
 
 def _find_status(decision: Decision, pool: str | None, session: Session) -> AnswerStatus | None:

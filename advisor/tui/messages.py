@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING, Any
 
 from textual.message import Message
 
-from advisor.decisions import Step
 from advisor.evaluate import Evaluation
 from advisor.tui.questions import WizardQuestion
 
 if TYPE_CHECKING:
     from advisor.actions.problems import Problem
+    from advisor.tui.answer_rows import AnswerRow
     from advisor.tui.field_lookup import QuestionLocation
 
 
@@ -71,10 +71,11 @@ class OptionClicked(Message):
 
 
 @dataclass(eq=False, repr=False)
-class QuestionChosen(Message):
-    """The user clicked the question at ``position`` in the step's list."""
+class AnswerRowChosen(Message):
+    """The user moved to a row of the answers. If ``enter`` is set, focus moves to its question."""
 
-    position: int
+    row: AnswerRow
+    enter: bool = False
 
 
 @dataclass(eq=False, repr=False)
@@ -113,14 +114,6 @@ class Focused(Message):
     """``question`` became the active question. None means that no question is active."""
 
     question: WizardQuestion | None
-
-
-@dataclass(eq=False, repr=False)
-class StepChosen(Message):
-    """The user selected a step. If ``enter`` is set, focus moves to its questions."""
-
-    step: Step
-    enter: bool = False
 
 
 @dataclass(eq=False, repr=False)

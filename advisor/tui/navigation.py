@@ -21,8 +21,6 @@ class NavigationState:
     step: Step = STEP_ORDER[0]
     view: str = DECIDE
     sight: QuestionFilter = field(default_factory=QuestionFilter)
-    completed: set[Step] = field(default_factory=lambda: {STEP_ORDER[0]})
-    """The steps that the user left past their last question. A jump completes none."""
     change: tuple[str, ...] = ()
     """A description of the last edit's effect."""
 
@@ -33,7 +31,6 @@ class NavigationState:
             "step": self.step.value,
             "question": question,
             "pool": self.sight.pool or "",
-            "visited": " ".join(sorted(self.completed)),
         }
 
     def restore_position(self, record: Mapping[str, str]) -> str:
@@ -43,6 +40,5 @@ class NavigationState:
         key = record.get("question", "")
         decision = find_decision_by_id(key)  # an earlier release may have shown it in another step
         self.step = decision.wizard_step if decision else Step(record["step"])
-        self.completed = {s for s in STEP_ORDER if s in record.get("visited", "").split()}
         self.sight = self.sight._replace(pool=record.get("pool"), pinned=key.partition("@")[0])
         return key

@@ -1,4 +1,4 @@
-"""The symbols of problems, which Problems, its tab and the steps of Design share."""
+"""The symbols of problems, which Problems, its tab and the list of answers share."""
 
 from __future__ import annotations
 
@@ -8,9 +8,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from textual.content import Content
 
-from advisor import decisions
 from advisor.actions.problem_order import ProblemKind, RankedProblem, rank_problems
-from advisor.decisions import Step
 from advisor.rules import Severity
 from advisor.scenarios.outcomes import API, EGRESS, INGRESS
 from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS, WAIVED
@@ -35,7 +33,11 @@ _SYMBOL_MEANINGS: Final = {
     ProblemKind.WARNING: "warning",
     ProblemKind.ADVICE: "advice",
 }
-_SECTIONS: Final = {API: "control_plane", EGRESS: "network", INGRESS: "load_balancing"}
+_DECIDING_FIELDS: Final = {
+    API: "control_plane.count",
+    EGRESS: "network.nat.mode",
+    INGRESS: "load_balancing.kind",
+}
 """Where a function of the cluster is decided. The others depend on the nodes."""
 
 
@@ -64,15 +66,7 @@ def _find_field(problem: RankedProblem, evaluation: Evaluation) -> str:
     failure = problem.failures[0]
     states = evaluation.scenarios.assess([failure.component]).states
     failed = next((state.name for state in states if state.impact.cause == failure.cause), "")
-    return _SECTIONS.get(failed, "nodes")
-
-
-def group_marks_by_step(marks: Iterable[ProblemMark]) -> dict[Step, list[ProblemMark]]:
-    """Group marks by the step that asks for their field. Those without one belong to Review."""
-    by_step: dict[Step, list[ProblemMark]] = {}
-    for mark in marks:
-        by_step.setdefault(decisions.find_step_for_path(mark.path, in_wizard=True), []).append(mark)
-    return by_step
+    return _DECIDING_FIELDS.get(failed, "nodes.pools")
 
 
 def render_problem_counts(problems: Iterable[Problem | ProblemMark]) -> Content:

@@ -15,6 +15,7 @@ from advisor.decisions.notation import (
     STRUCTURED_INPUTS,
     format_structured_answer,
 )
+from advisor.decisions.prompts import get_prompt
 from advisor.decisions.route import COMPANY_SCREEN
 from advisor.decisions.trade_offs import WrittenTradeOff
 from advisor.model.assumed_fields import is_stand_in
@@ -25,6 +26,7 @@ from advisor.update_behavior import is_irreversible
 
 LONG_LIST: Final = 16
 """Questions with more options than this can be searched."""
+_LONGEST_LISTED_ANSWER: Final = 32
 
 
 class QuestionKind(StrEnum):
@@ -42,8 +44,6 @@ class QuestionKind(StrEnum):
     """The IAM roles, which are its choices, and are edited in a form."""
     POOLS = "pools"
     """The Nodes screen, which also selects the node group for the advanced questions."""
-    MORE = "more"
-    """Shows or hides the advanced questions."""
 
 
 class AnswerStatus(StrEnum):
@@ -107,8 +107,13 @@ class WizardQuestion:
     status: AnswerStatus | None = None
     can_follow: bool = False
     """Whether the answer is the user's, and would follow the others if it were handed back."""
-    hint: str = ""
-    """What the toggle for advanced questions does, for the border of its step's questions."""
+
+    @property
+    def prompt(self) -> str:
+        """The question as a sentence, which names its node group."""
+        if self.decision is None:
+            return "Which nodes run the pods?"
+        return get_prompt(self.decision, self.pool)
 
     @property
     def source(self) -> str:
@@ -140,17 +145,14 @@ class WizardQuestion:
         """Whether the answer is typed text, in which any letter can occur."""
         return self.kind is QuestionKind.ENTRY and not self.number
 
-    def shorten_answer(self, room: int) -> str:
-        """Return the answer, shortened at a natural break if it is longer than ``room``."""
-        if self.kind is QuestionKind.SUBNETS and self.text:
-            return f"{self.text.count(', ') + 1} listed"
-        if self.kind is QuestionKind.ROLES and self.choices:
-            return f"{len(self.choices)} listed"
-        first, *others = self.answer.split(", ")
-        is_list = self.several or self.key == "tags"
-        if len(self.answer) <= room:
-            return self.answer
-        return f"{first} +{len(others)}" if others and is_list else first.partition(" (")[0]
+    @property
+    def brief_answer(self) -> str:
+        """The answer for a list, which counts the items of a long one."""
+        count = self.answer.count(", ") + 1
+        is_list = self.several or self.kind is QuestionKind.SUBNETS or self.key == "tags"
+        if is_list and self.text and len(self.answer) > _LONGEST_LISTED_ANSWER and count > 1:
+            return f"{count} listed"
+        return self.answer
 
     @property
     def range(self) -> str:

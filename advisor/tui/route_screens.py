@@ -4,17 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from advisor.decisions.route import OPENING_QUESTIONS
-from advisor.tui.questions import AnswerStatus, QuestionKind, WizardQuestion
+from advisor.tui.questions import AnswerStatus, WizardQuestion
 
 
 def list_screens(questions: Sequence[WizardQuestion]) -> list[range]:
-    """Return the positions of each screen's questions. The toggle for more is no screen."""
+    """Return the positions of each screen's questions."""
     screens: list[range] = []
     for position, question in enumerate(questions):
         if position and question.screen and question.screen == questions[position - 1].screen:
             screens[-1] = range(screens[-1].start, position + 1)
-        elif question.kind is not QuestionKind.MORE:
+        else:
             screens.append(range(position, position + 1))
     return screens
 
@@ -23,12 +22,6 @@ def find_screen(questions: Sequence[WizardQuestion], position: int) -> range:
     """Return the positions of the questions that share a screen with the one at ``position``."""
     alone = range(position, position + 1)
     return next((screen for screen in list_screens(questions) if position in screen), alone)
-
-
-def find_first_question(questions: Sequence[WizardQuestion]) -> int:
-    """Return the position at which a step opens."""
-    later_rows = find_screen(questions, 0)[1:]
-    return next((at for at in later_rows if questions[at].key in OPENING_QUESTIONS), 0)
 
 
 def find_next_screen(questions: Sequence[WizardQuestion], position: int) -> int | None:

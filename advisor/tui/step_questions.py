@@ -17,9 +17,8 @@ from advisor.tui.node_groups import (
     build_node_group_selector,
     get_selected_node_group,
 )
-from advisor.tui.questions import QuestionKind, WizardQuestion, build_question
+from advisor.tui.questions import WizardQuestion, build_question
 
-MORE: Final = "more"
 STEP_TITLES: Final = {info.step: info.title for info in decisions.STEPS} | {Step.REVIEW: "Export"}
 
 
@@ -39,8 +38,8 @@ class QuestionFilter(NamedTuple):
         return self.short_path and not self.everything
 
 
-def _list_asked_decisions(design: Design) -> list[Decision]:
-    """The tool is chosen in Export, and the instance types on the Nodes screen."""
+def list_asked_decisions(design: Design) -> list[Decision]:
+    """Return the Design view's questions. Export asks for the tool, and Nodes for the types."""
     return [
         each
         for each in decisions.list_wizard_decisions(design)
@@ -57,19 +56,6 @@ def map_severity_by_decision(findings: Sequence[Finding]) -> dict[str, Severity]
         if finding.severity is severity and finding.path
         if (decision := decisions.find_decision_by_path(finding.path))
     }
-
-
-def list_main_answers(design: Design) -> dict[Step, list[str]]:
-    """Return the answers that shape the architecture, by step. Each must be clear by itself."""
-    answers: dict[Step, list[str]] = {}
-    for decision in _list_asked_decisions(design):
-        is_main = decisions.is_architecture_question(decision, design) or decision.id == "region"
-        if is_main and is_on_route(decision, design) and not decision.unit:
-            value = decisions.get_answer(decision, design)
-            labels = (option.label for option in decision.options if option.value == value)
-            label = next(labels, None) or decisions.label(decision.path, value)
-            answers.setdefault(decision.wizard_step, []).append(label)
-    return answers
 
 
 def list_route_steps(design: Design, sight: QuestionFilter) -> tuple[Step, ...]:
@@ -108,7 +94,7 @@ def build_step_questions(
 
     Node group questions follow a node group selector.
     """
-    asked = [each for each in _list_asked_decisions(design) if each.wizard_step == step]
+    asked = [each for each in list_asked_decisions(design) if each.wizard_step == step]
     shown = _filter_questions(asked, design, sight, marked)
     own = [
         build_question(each, design, catalog, None, marked.get(each.id))
@@ -124,22 +110,8 @@ def build_step_questions(
             for each in shown
             if each.pool and pool and decisions.applies_to(each, design, pool.name)
         ]
-    more = (
-        [_build_advanced_toggle([each for each in asked if each not in shown])]
-        if len(asked) > len(shown) or sight.everything
-        else []
-    )
     questions = [*pool_questions, *own]
     if sight.short_path:
         questions.sort(key=lambda question: get_route_position(question.key))
         questions = [replace(each, screen=get_screen_title(each.key)) for each in questions]
-    return (*questions, *more)
-
-
-def _build_advanced_toggle(hidden: Sequence[Decision]) -> WizardQuestion:
-    if not hidden:
-        hint, why = "fewer questions", "Hide the advanced questions again."
-    else:
-        hint = f"{len(hidden)} more question{'' if len(hidden) == 1 else 's'}"
-        why = " · ".join(each.title for each in hidden)
-    return WizardQuestion(MORE, QuestionKind.MORE, f"Show {hint} (m)", why, hint=hint)
+    return tuple(questions)

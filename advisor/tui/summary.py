@@ -18,13 +18,13 @@ from advisor.recommend.requirements import REGULATED
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.wording.scenarios import name_failure
 from advisor.report.wording.totals import format_exclusions, format_without_commitment
+from advisor.rules import Severity
 from advisor.scenarios import ScenarioId, ScenarioResult
 from advisor.tui.outcomes import render_outcome
 from advisor.tui.theme import (
     ERROR,
     FAINT,
     FRAME,
-    KEY,
     MUTED,
     SEVERITY_SYMBOLS,
     SUCCESS,
@@ -48,11 +48,11 @@ _EXCEPTIONS_WIDTH: Final = len(", except for database and 9 more")
 """The columns that the names of unprotected workloads need to stay readable."""
 
 
-def render_total(evaluation: Evaluation) -> Content:
+def render_total(evaluation: Evaluation, unit: str = "/month") -> Content:
     """Render the monthly cost, marked if it is a lower bound."""
     bill = evaluation.bill
     total = f"{'≥' if bill.is_lower_bound else ''}{format_dollars(bill.total)}"
-    return Content.assemble((total, "bold"), ("/month", MUTED))
+    return Content.assemble((total, "bold"), (unit, MUTED))
 
 
 def render_price_basis(evaluation: Evaluation) -> Content:
@@ -80,12 +80,12 @@ def misses_budget_at_high_spot_prices(evaluation: Evaluation) -> bool:
     return bool(bill.fits_budget(budget)) and bill.spot_range.high > budget
 
 
-def render_requirements(evaluation: Evaluation, width: int, fit_key: str = "") -> list[Content]:
+def render_requirements(evaluation: Evaluation, width: int) -> list[Content]:
     """Render the budget and each required scenario as met or missed, with any exceptions."""
     requirements = list_requirements(evaluation)
     lines = []
     for requirement in requirements:
-        lines += _render_requirement(requirement, evaluation, width, fit_key)
+        lines += _render_requirement(requirement, evaluation, width)
     if all(requirement.id != _BUDGET for requirement in requirements):
         lines.append(Content.styled("· No budget set", FAINT))
     if all(requirement.id == _BUDGET for requirement in requirements):
@@ -96,13 +96,11 @@ def render_requirements(evaluation: Evaluation, width: int, fit_key: str = "") -
 
 
 def _render_requirement(
-    requirement: Requirement, evaluation: Evaluation, width: int, fit_key: str
+    requirement: Requirement, evaluation: Evaluation, width: int
 ) -> list[Content]:
     symbol, verdict, style = _VERDICTS[requirement.met]
     title = Content.assemble((f"{symbol} ", style), _name_requirement(requirement, evaluation))
-    if hint := _render_fit_hint(requirement, fit_key):
-        title += hint
-    elif requirement.id == _BUDGET:
+    if requirement.id == _BUDGET:
         title += _render_gauge(evaluation, width - title.cell_length - len(" unknown"), style)
     lines = _wrap_row(title, Content.styled(verdict, style), width)
     if requirement.exceptions:
@@ -110,12 +108,6 @@ def _render_requirement(
     if requirement.id == _BUDGET and misses_budget_at_high_spot_prices(evaluation):
         lines.append(Content(" ") + _AT_TYPICAL_PRICES)
     return lines
-
-
-def _render_fit_hint(requirement: Requirement, key: str) -> Content:
-    if not key or requirement.id != _BUDGET or requirement.met is not False:
-        return Content()
-    return Content.assemble((" (", MUTED), (key, KEY), (" to fit)", MUTED))
 
 
 def _render_exceptions(workloads: Sequence[str], width: int) -> Content:
@@ -177,9 +169,7 @@ def _render_gauge(evaluation: Evaluation, room: int, style: str) -> Content:
     return Content.assemble(" ", ("━" * used, style), ("─" * (length - used), FRAME))
 
 
-def render_summary_line(
-    evaluation: Evaluation, width: int, *, with_total: bool = True, fit_key: str = ""
-) -> Content:
+def render_summary_line(evaluation: Evaluation, width: int, *, with_total: bool = True) -> Content:
     """Render the cost and the requirements on one line, missed first."""
     requirements = _sort_by_urgency(evaluation)
     parts = [render_total(evaluation) if with_total else Content()]
@@ -197,20 +187,17 @@ def render_summary_line(
         is_at_risk = requirement.id == _BUDGET and misses_budget_at_high_spot_prices(evaluation)
         if is_at_risk and part.cell_length + _AT_TYPICAL_PRICES.cell_length <= available:
             part += _AT_TYPICAL_PRICES
-        hint = _render_fit_hint(requirement, fit_key)
-        if part.cell_length + hint.cell_length <= available:
-            part += hint
         parts.append(part)
         room -= part.cell_length + 3
     room = width - Content("   ").join(parts).cell_length
-    for caveat in _list_price_caveats(evaluation, "" if with_total else "Prices "):
+    for caveat in list_price_caveats(evaluation, "" if with_total else "Prices "):
         if len(caveat) < room:
             parts[0] += caveat.pad_left(1) if with_total else caveat
             break
     return Content("   ").join(filter(None, parts))
 
 
-def _list_price_caveats(evaluation: Evaluation, subject: str) -> list[Content]:
+def list_price_caveats(evaluation: Evaluation, subject: str = "") -> list[Content]:
     """Return the wordings of what qualifies the total, longest first."""
     if _has_too_few_nodes(evaluation):
         return [_TOO_FEW_NODES]
@@ -219,21 +206,65 @@ def _list_price_caveats(evaluation: Evaluation, subject: str) -> list[Content]:
     return [Content.styled(f"{subject}{text}", MUTED) for text in texts]
 
 
+def list_goal_forms(evaluation: Evaluation) -> list[Content]:
+    """Return the requirements in a few words, missed first, from the longest form on."""
+    requirements = _sort_by_urgency(evaluation)
+    if not requirements:
+        return [Content()]
+    brief = [_render_goal(each, evaluation, in_full=False) for each in requirements]
+    full = [_render_goal(each, evaluation, in_full=True) for each in requirements]
+    forms = [Content("  ").join(full), Content("  ").join(brief)]
+    for count in range(len(brief) - 1, 0, -1):
+        symbol, style = _rate_goal(requirements[count], evaluation)
+        rest = Content.styled(f"{symbol} {len(brief) - count} more", style)
+        forms.append(Content("  ").join([*brief[:count], rest]))
+    if requirements[1:] and requirements[1].met:  # the first is the worst, and no other is missed
+        forms.append(brief[0])
+    return forms
+
+
+def render_goal_symbol(evaluation: Evaluation) -> Content:
+    """Render how the worst requirement stands. It is empty for a design without any."""
+    requirements = _sort_by_urgency(evaluation)
+    return Content.styled(*_rate_goal(requirements[0], evaluation)) if requirements else Content()
+
+
+def _rate_goal(requirement: Requirement, evaluation: Evaluation) -> tuple[str, str]:
+    """Return the symbol and the style. A goal that is met with a reservation gets a warning."""
+    symbol, _, style = _VERDICTS[requirement.met]
+    is_at_risk = requirement.id == _BUDGET and misses_budget_at_high_spot_prices(evaluation)
+    if is_at_risk or requirement.exceptions:
+        return SEVERITY_SYMBOLS[Severity.WARNING]
+    return symbol, style
+
+
+def _render_goal(requirement: Requirement, evaluation: Evaluation, *, in_full: bool) -> Content:
+    symbol, style = _rate_goal(requirement, evaluation)
+    name = "AZ outage" if requirement.id == ScenarioId.ZONE else requirement.title
+    if in_full and requirement.id in (_BUDGET, REGULATED):
+        name = _name_requirement(requirement, evaluation)
+    goal = Content.assemble((f"{symbol} ", style), (name, "" if requirement.met else style))
+    if not in_full:
+        return goal
+    if requirement.id == _BUDGET and misses_budget_at_high_spot_prices(evaluation):
+        return goal + _AT_TYPICAL_PRICES
+    return _append_exceptions(goal, requirement.exceptions, len(goal) + _EXCEPTIONS_WIDTH)
+
+
 def render_summary(
     evaluation: Evaluation,
     width: int,
     height: int,
     *,
     with_findings: bool = True,
-    fit_key: str = "",
 ) -> list[Content]:
     """Render the cost and requirements, then as many scenarios and findings as fit."""
     total, basis = render_total(evaluation), render_price_basis(evaluation)
     fits = total.cell_length + basis.cell_length + 2 <= width
     lines = [align_right(total, basis, width)] if fits else [total, basis]
-    requirements = render_requirements(evaluation, width, fit_key)
+    requirements = render_requirements(evaluation, width)
     if len(lines) + len(requirements) > height:
-        return [lines[0], *_abbreviate_requirements(evaluation, width, height - 1, fit_key)]
+        return [lines[0], *_abbreviate_requirements(evaluation, width, height - 1)]
     exclusions = format_exclusions(evaluation.bill)
     if exclusions and len(lines) + len(requirements) < height:
         lines.insert(1, Content.styled(exclusions, MUTED))
@@ -245,15 +276,13 @@ def render_summary(
     return lines
 
 
-def _abbreviate_requirements(
-    evaluation: Evaluation, width: int, height: int, fit_key: str
-) -> list[Content]:
+def _abbreviate_requirements(evaluation: Evaluation, width: int, height: int) -> list[Content]:
     """Fit the requirements into ``height`` lines, missed first, and count the rest."""
     requirements = _sort_by_urgency(evaluation)
     lines: list[Content] = []
     for position, requirement in enumerate(requirements):
         rest = requirements[position:]
-        row = _render_requirement(requirement, evaluation, width, fit_key)
+        row = _render_requirement(requirement, evaluation, width)
         if len(lines) + len(row) + bool(rest[1:]) > height:
             return [*lines, _count_requirements(rest, width, more=position > 0)]
         lines += row

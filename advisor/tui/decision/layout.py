@@ -7,13 +7,13 @@ from typing import Final
 from textual.content import Content
 
 from advisor.tui.decision.details import render_option_details, render_typed_details
-from advisor.tui.decision.lead import render_headline, render_lead
+from advisor.tui.decision.lead import render_lead
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import MAX_ROW_HEIGHT, OptionTable, TableLine
 from advisor.tui.decision.trade_off_table import TradeOffTable
 from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.theme import ERROR, WARNING
-from advisor.tui.wrapping import cut_text, wrap_text
+from advisor.tui.wrapping import wrap_text
 
 _BLANK: Final = TableLine(Content())
 _MIN_TABLE_HEIGHT: Final = 4
@@ -35,7 +35,6 @@ class DecisionLayout:
         problem = Content.styled(f"✖ {state.problem}", ERROR)
         self._lead = wrap_text(problem, width, 3, indent=2) if state.problem else []
         self._lead += wrap_text(Content.styled(state.hint, WARNING), width, 2 * bool(state.hint))
-        self._messages = len(self._lead)
         room = height - len(self._lead) - (_MIN_TABLE_HEIGHT if question.choices else 0)
         is_low = height <= _LOW_PANE_HEIGHT
         self._lead += render_lead(question, state.previews, width, max(1, room), compact=is_low)
@@ -52,7 +51,6 @@ class DecisionLayout:
     def _share_lines(self, table: OptionTable) -> None:
         fewest, most = _DETAIL_HEIGHTS
         is_entry = self._question.kind is QuestionKind.ENTRY
-        has_details = self._question.kind is not QuestionKind.MORE
         if self._question.kind is QuestionKind.LIST and table.count_lines(1) > self._spare:
             self._table_height = self._take(_MAX_SCROLLING_HEIGHT)
             return
@@ -63,7 +61,7 @@ class DecisionLayout:
             self._table_height += self._take(
                 table.count_extra_lines_of_cheapest(MAX_ROW_HEIGHT + 1) - extra
             )
-        if has_details and (is_entry or self._has_details()):
+        if is_entry or self._has_details():
             self._detail_height = self._take(fewest)
         self._gap = self._take(1) if self._lead else 0
         if self._detail_height and not is_entry:
@@ -85,20 +83,6 @@ class DecisionLayout:
         self._spare -= taken
         return taken
 
-    def _draw_lead(self, cursor: int) -> list[Content]:
-        """Leave out the recommendation's reason while the details describe another option."""
-        advice = self._previews.advice
-        if advice is None or advice.recommendation is None:
-            return self._lead
-        if self._question.kind is not QuestionKind.ONE:
-            return self._lead
-        choice = self._question.choices[cursor]
-        if choice.chosen or choice.value == advice.recommendation.value:
-            return self._lead
-        headline = cut_text(render_headline(advice.recommendation), self._width)
-        lines = [*self._lead[: self._messages], headline]
-        return lines + [Content()] * (len(self._lead) - len(lines))
-
     def draw(self, state: DecisionState) -> list[TableLine]:
         """Draw the pane for the cursor and the typed value in ``state``."""
         is_entry = self._question.kind is QuestionKind.ENTRY
@@ -118,7 +102,7 @@ class DecisionLayout:
                 (self._width, self._detail_height),
             )
         return [
-            *map(TableLine, self._draw_lead(state.cursor) if details else self._lead),
+            *map(TableLine, self._lead),
             *[_BLANK] * self._gap,
             *rows,
             *[_BLANK] * self._detail_gap,

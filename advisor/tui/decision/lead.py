@@ -30,7 +30,7 @@ def render_lead(
     """Render at most ``height`` lines. With ``compact``, the reason follows on the first line."""
     advice = previews.advice
     if advice is not None and advice.recommendation is not None:
-        headline = render_headline(advice.recommendation)
+        headline = _render_headline(advice.recommendation)
         reason = Content(advice.recommendation.reason)
         for warning in filter(None, (advice.recommendation.caution, advice.note)):
             reason += Content.styled(f" ▲ {warning}", WARNING)
@@ -48,7 +48,7 @@ def render_lead(
     if question.choices:
         height = min(height, 2 if compact else 3)
     why = Content.styled(_shorten_explanation(question), MUTED)
-    room = height if question.kind is QuestionKind.MORE else min(4, height)  # it lists questions
+    room = min(4, height)
     if note:  # it says more than half a sentence would
         lines = [*note, *fit_whole_phrases([why], width, room - len(note))]
     else:
@@ -69,14 +69,12 @@ def _shorten_explanation(question: WizardQuestion) -> str:
     return question.why
 
 
-def render_headline(recommendation: Recommendation) -> Content:
+def _render_headline(recommendation: Recommendation) -> Content:
     """Render the name of the recommended option, without its reason."""
     parts = [
         (f" {RECOMMENDED} Recommended ", f"bold reverse {SUCCESS}"),
         (f" {recommendation.label}", f"bold {SUCCESS}"),
     ]
-    if not recommendation.is_current:
-        parts += [(" (press ", MUTED), ("y", "bold $text-primary"), (")", MUTED)]
     if recommendation.needs_new_cluster:
         parts.append((f" {ONE_WAY} needs a new cluster", WARNING))
     return Content.assemble(*parts)

@@ -68,7 +68,9 @@ def render_picture(picture: Picture, width: int, height: int | None = None) -> l
         chosen = set(details[: details.index(_Detail.SUBNETS)])
         return outcomes + _Layout(picture, width).draw(_select_rows(picture, chosen), chosen)
     room, chosen = height - len(outcomes), set()
-    if not _Layout(picture, width).has_room_for_subnets:
+    if not picture.has_cidrs:
+        details.remove(_Detail.NETWORK)
+    if not (picture.has_cidrs and _Layout(picture, width).has_room_for_subnets):
         details.remove(_Detail.SUBNETS)
     for detail in details:
         if _count_lines(picture, chosen | {detail}) <= room:

@@ -1,4 +1,4 @@
-"""The Design view: one question with its options, and the architecture that they lead to."""
+"""The Design view: the answers so far, one question, and the architecture that it leads to."""
 
 from __future__ import annotations
 
@@ -13,35 +13,28 @@ from textual.content import Content
 from advisor.decisions import Step
 from advisor.report.layout.text import format_count
 from advisor.tui import messages
+from advisor.tui.answer_rows import Section, find_section
 from advisor.tui.answer_status import add_answer_status
 from advisor.tui.company_questions import add_company_status
-from advisor.tui.decision.frame import render_question_title
 from advisor.tui.decision.state import Previews
+from advisor.tui.header_line import HeaderFigures
 from advisor.tui.navigation import DECIDE, NavigationState
 from advisor.tui.node_groups import POOLS, resolve_question_key
 from advisor.tui.previews import OptionPreviewer
-from advisor.tui.problem_marks import (
-    ProblemMark,
-    group_marks_by_step,
-    list_problem_marks,
-)
 from advisor.tui.questions import QuestionKind, WizardQuestion
-from advisor.tui.route_screens import find_first_question, find_next_screen
+from advisor.tui.route_screens import find_next_screen
+from advisor.tui.screens.answer_overview import AnswerOverview
 from advisor.tui.screens.answering import AnswerController
 from advisor.tui.shortlists import shorten_option_list
 from advisor.tui.step_questions import (
-    STEP_TITLES,
     build_step_questions,
-    list_main_answers,
     list_route_steps,
     map_severity_by_decision,
 )
 from advisor.tui.widgets.borders import set_border_title
 from advisor.tui.widgets.preview_picture import PreviewPicture
-from advisor.tui.widgets.question_list import QuestionList
 from advisor.tui.widgets.question_pane import QuestionPane
-from advisor.tui.widgets.steps import Rail, StepBar, StepProgress
-from advisor.tui.widgets.summary import SummaryBar, SummaryPane
+from advisor.tui.widgets.summary import SummaryPane
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
@@ -50,15 +43,26 @@ if TYPE_CHECKING:
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
     from advisor.tui.screens.node_group_editor import NodeGroupEditor
+    from advisor.tui.widgets.frame import DesignHeader
 
 _QUIT_HINT: Final = "You are typing an answer. To quit, press Esc and then q."
 _WORKLOAD_QUESTIONS: Final = ("pods", "cpu-requests", "memory-requests")
-_FRAME_LINES: Final = 6
-"""The title bar, the tabs, the steps or the summary, the footer and the question's border."""
-_LONG_SCREEN_LINES: Final = 17
-"""With fewer lines than this, the screens with the nodes and the roles cover the picture."""
-_PICTURE_LINES: Final = ((54, 29), (48, 26), (40, 16), (36, 13), (32, 11), (28, 9), (23, 6), (0, 0))
+_FRAME_LINES: Final = 4
+"""The header, the footer and the question's border."""
+_NODES_LINES: Final = 17
+"""With fewer lines than this, the Nodes screen covers the picture."""
+_PICTURE_LINES: Final = (
+    (54, 31),
+    (48, 26),
+    (40, 18),
+    (36, 15),
+    (32, 12),
+    (28, 10),
+    (23, 7),
+    (0, 0),
+)
 """The lines that the picture keeps, by the least terminal height."""
+_WIDTH_WITH_ANSWERS: Final = 100
 
 
 class Row(Horizontal):
@@ -73,62 +77,56 @@ class Column(Vertical):
     BLANK = True
 
 
-class DecideView(Vertical):
+class DecideView(Horizontal):
     """Shows the active question, and previews the option under the cursor in the other panes."""
 
     BLANK = True
 
-    def __init__(self, work: OpenDesign, opening: WizardContext, look: NavigationState) -> None:
+    def __init__(
+        self, work: OpenDesign, opening: WizardContext, look: NavigationState, header: DesignHeader
+    ) -> None:
         super().__init__(id=DECIDE)
         self.work, self.look = work, look
-        self._opening = opening
+        self._opening, self._header = opening, header
         self.pane = QuestionPane(partial(shorten_option_list, session=work.session))
-        self._marked: tuple[Evaluation, list[ProblemMark]] | None = None
-        self.rail = Rail()
+        self.overview = AnswerOverview(self.pane, work, look)
         self.picture = PreviewPicture(work.quick_evaluation)
         self.answers = AnswerController(self.pane, work, look)
-        self.summary_bar = SummaryBar(work.quick_evaluation)
-        """The screen shows it above every view."""
-        self._step_bar = StepBar()
         self._results = Row(id="results")
         self._summary = SummaryPane(work.quick_evaluation)
-        self._question_list = QuestionList()
         self._previewer = OptionPreviewer(self, work.thread_session, self._show_previews)
         self._previews = Previews()
         self._previewed: tuple[WizardQuestion | None, Evaluation] | None = None
         """The question and the design that the previews belong to."""
 
     def compose(self) -> ComposeResult:
-        """Create the steps, the question, the picture and the panes beside it."""
-        yield self.rail
-        yield self._step_bar
-        yield self.pane
-        with self._results:
-            yield self.picture
-            with Column(id="side"):
+        """Create the answers, the question, the picture and the pane beside it."""
+        yield self.overview.widget
+        with Column(id="question-side"):
+            yield self.pane
+            with self._results:
+                yield self.picture
                 yield self._summary
-                yield self._question_list
 
     def on_resize(self) -> None:
         """Share the height between the question and the picture."""
         self._limit_question_height()
+        self._draw_answers()
 
     def on_unmount(self) -> None:
         """Stop evaluating options."""
         self._previewer.stop()
+        self.overview.departures.stop()
 
     def _limit_question_height(self) -> None:
         height = self.app.size.height
         picture = next(lines for least, lines in _PICTURE_LINES if height >= least)
         is_enlarged = self.screen.has_class("-enlarged")
         question = self.pane.current
-        is_long = question is not None and (question.key == POOLS or question.is_on_company_screen)
-        covers_picture = is_long and height - _FRAME_LINES - picture < _LONG_SCREEN_LINES
+        lines = height - _FRAME_LINES
+        covers_picture = bool(question and question.key == POOLS) and lines - picture < _NODES_LINES
         self._results.display = not covers_picture
-        is_enlarged |= covers_picture
-        has_both_bars = self._step_bar.display and self.summary_bar.display
-        lines = height - _FRAME_LINES - has_both_bars
-        self.pane.limit_height(lines - (0 if is_enlarged else picture))
+        self.pane.limit_height(lines if is_enlarged or covers_picture else lines - picture)
 
     @property
     def has_picture(self) -> bool:
@@ -141,28 +139,10 @@ class DecideView(Vertical):
 
     # --- drawing ---------------------------------------------------------------------------------
 
-    @property
-    def marks(self) -> list[ProblemMark]:
-        """The open problems, ranked once for each evaluation."""
-        evaluation = self.work.quick_evaluation
-        if self._marked is None or self._marked[0] is not evaluation:
-            self._marked = evaluation, list_problem_marks(evaluation)
-        return self._marked[1]
-
     def draw(self, active: str | None = None) -> None:
-        """Draw the steps and the current step's questions, with the one with key ``active``."""
-        design, look = self.work.design, self.look
-        self.screen.set_class(not look.sight.is_short, "-listing")
-        progress = StepProgress(
-            look.step,
-            list_route_steps(design, look.sight),
-            frozenset(look.completed),
-            group_marks_by_step(self.marks),
-        )
-        self._step_bar.show(progress)
-        self.rail.show(progress, partial(list_main_answers, design))
+        """Draw the answers and the current step's question with the key ``active``."""
         self.answers.clear_outdated_effects()
-        self.pane.show(self._build_questions(look.step), resolve_question_key(active))
+        self.pane.show(self._build_questions(self.look.step), resolve_question_key(active))
         self._draw_question()
 
     def _build_questions(self, step: Step) -> list[WizardQuestion]:
@@ -177,10 +157,7 @@ class DecideView(Vertical):
         """Draw what depends on the active question, and start to evaluate its options."""
         self._limit_question_height()
         pane, question = self.pane, self.pane.current
-        position = pane.questions.index(question) if question else 0
-        step = STEP_TITLES[self.look.step]
-        set_border_title(pane, render_question_title(step, pane.questions, position))
-        self._question_list.show(step, pane.questions, position)
+        self._draw_answers()
         known, evaluation = self._previewed, self.work.session.evaluation
         if known is None or known[0] != question or known[1] is not evaluation:
             self._previewed = question, evaluation
@@ -196,6 +173,10 @@ class DecideView(Vertical):
         self._draw_preview()
         self.screen.refresh_bindings()
 
+    def _draw_answers(self) -> None:
+        place = self.overview.draw()
+        self.pane.show_place(place if self.app.size.width < _WIDTH_WITH_ANSWERS else "")
+
     def _start_previews(self) -> None:
         if (question := self.pane.current) is not None:
             self._previewer.start(question, self.pane.cursor, self._find_next_question)
@@ -208,7 +189,6 @@ class DecideView(Vertical):
         route = list_route_steps(self.work.design, self.look.sight)
         if not any(question.decision for question in following) and self.look.step in route[:-1]:
             following = self._build_questions(route[route.index(self.look.step) + 1])
-            del following[: find_first_question(following)]
         return next((question for question in following if question.decision), None)
 
     def _show_previews(self, question: WizardQuestion, previews: Previews) -> None:
@@ -219,6 +199,7 @@ class DecideView(Vertical):
         self._draw_preview()
         if previews.is_complete:
             self.refresh_bindings()
+            self.overview.departures.start()  # it reuses what the options have derived
 
     def _draw_preview(self) -> None:
         """Draw the design that the option under the cursor leads to, or else the current one."""
@@ -248,7 +229,7 @@ class DecideView(Vertical):
         if self.look.view == DECIDE:
             is_said = shown is not current or self.pane.effect_phrases
             change = () if is_said else self.look.change
-            self.summary_bar.show(shown, change, is_preview=shown is not current)
+            self._header.show_figures(HeaderFigures(shown, shown is not current, change))
 
     def on_focused(self, event: messages.Focused) -> None:
         """Follow the pane to another question. The screen remembers it."""
@@ -276,15 +257,10 @@ class DecideView(Vertical):
         else:  # a name can start with q, so the key cannot quit here
             self.pane.update_state(hint=_QUIT_HINT if event.text == "q" else "")
 
-    def on_question_chosen(self, event: messages.QuestionChosen) -> None:
-        """Open the question that was clicked in the list."""
-        event.stop()
-        if self.pane.questions[event.position].kind is QuestionKind.MORE:
-            self.call_later(self.run_action, "screen.more")
-            self.take_focus()
-        else:
-            self.pane.activate(event.position)
-            self.pane.choose_question()
+    def find_first_key(self, section: Section) -> str:
+        """Return the key of a section's first question; empty if it has none."""
+        questions = self._build_questions(section.step)
+        return next((q.key for q in questions if find_section(q, section.step) == section), "")
 
     # --- answers ---------------------------------------------------------------------------------
 

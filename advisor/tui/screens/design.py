@@ -22,6 +22,7 @@ from advisor.session import EditedQuestion, Session, compute_effect
 from advisor.store.records import POSITION_RECORD, read_record, write_record
 from advisor.tui import messages
 from advisor.tui.answers import describe_rejection
+from advisor.tui.header_line import DesignStatus, HeaderFigures
 from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
 from advisor.tui.node_groups import get_selected_node_group
 from advisor.tui.platform_line import format_platform_line
@@ -38,12 +39,8 @@ from advisor.tui.step_questions import (
 )
 from advisor.tui.timers import call_after
 from advisor.tui.unbound import declare_action
-from advisor.tui.widgets.frame import (
-    VIEW_KEYS,
-    VIEWS,
-    TitleBar,
-    ViewBar,
-)
+from advisor.tui.widgets.answer_list import ANSWERS_OPEN
+from advisor.tui.widgets.frame import VIEW_KEYS, VIEWS, DesignHeader
 from advisor.tui.widgets.question_pane import QuestionPane
 from advisor.tui.widgets.tab_digits import TabDigits
 
@@ -78,8 +75,8 @@ class DesignScreen(WizardScreen[None]):
             Binding(VIEW_KEYS[view], f"view('{view}')", title, show=False, id=f"view.{view}")
             for view, title in VIEWS.items()
         ),
-        Binding("escape", "back", "Back", show=False, id="view.back"),
-        Binding("left", "steps", "Go to step list", show=False, id="design.steps"),
+        Binding("escape", "back", "Back", show=False, key_display="Esc", id="view.back"),
+        Binding("left", "answers", "Answers", id="design.steps"),
         Binding("left_square_bracket", "step(-1)", "Previous step", show=False, id="step.previous"),
         Binding("right_square_bracket", "step(1)", "Next step", show=False, id="step.next"),
         Binding("m", "more", "Show more or fewer questions", show=False, id="design.more"),
@@ -89,8 +86,8 @@ class DesignScreen(WizardScreen[None]):
         Binding("r", "redo", "Redo", show=False, id="design.redo"),
         Binding("w", "write", "Write", id="export.write"),
         Binding("s", "app.save", "Save", id="design.save"),
-        Binding("d", "app.duplicate", "Duplicate", show=False, id="design.duplicate"),
-        Binding("c", "app.compare", "Compare", show=False, id="design.compare"),
+        Binding("d", "app.duplicate", "Duplicate", id="design.duplicate"),
+        Binding("c", "app.compare", "Compare", id="design.compare"),
         Binding("o", "app.home", "Open another design", show=False, id="design.home"),
         Binding("slash", "find", "Find", key_display="/", id="design.find"),
         Binding("question_mark", "explain", "Help", id="design.help"),
@@ -112,12 +109,11 @@ class DesignScreen(WizardScreen[None]):
         self, work: OpenDesign, opening: WizardContext, view: str = DECIDE, question: str = ""
     ) -> None:
         """Create the screen, which opens on ``view``, or on the ``question`` with that ID."""
-        # A class that is added later restyles every widget.
-        super().__init__(classes="-deciding" if view == DECIDE else None)
+        super().__init__()
         self.work = work
         sight = QuestionFilter(short_path=opening.short_path)
         first = list_route_steps(work.design, sight)[0]
-        self.look = NavigationState(step=first, view=view, sight=sight, completed={first})
+        self.look = NavigationState(step=first, view=view, sight=sight)
         self.shown = work.quick_evaluation
         """The evaluation on screen, which can briefly lag behind the design during input."""
         self._evaluated = self.shown
@@ -130,14 +126,13 @@ class DesignScreen(WizardScreen[None]):
         self._tab_digits = TabDigits()
         self._counted: messages.ProblemsCounted | None = None
         self._position: tuple[Path, dict[str, str]] | None = None
-        self._decide = DecideView(work, opening, self.look)
+        self._header = DesignHeader(HeaderFigures(self.shown))
+        self._decide = DecideView(work, opening, self.look, self._header)
         self.views = ViewSwitcher(work, opening)
 
     def compose_body(self) -> ComposeResult:
-        """Create the bars and the views."""
-        yield TitleBar()
-        yield ViewBar()
-        yield self._decide.summary_bar
+        """Create the header and the views."""
+        yield self._header
         with self.views:
             yield self._decide
 
@@ -228,21 +223,32 @@ class DesignScreen(WizardScreen[None]):
         return view.picture if view else None
 
     @property
-    def can_fit_budget(self) -> bool:
-        """Whether the design has a budget that can be fitted again."""
-        return self.work.session.can_fit_budget
+    def action_labels(self) -> dict[str, str]:
+        """The keys that the footer shows only at times, such as that of the next tab."""
+        views = list(VIEWS)
+        following = views[(views.index(self.look.view) + 1) % len(views)]
+        labels = {f"view('{following}')": VIEWS[following], "app.home": "Designs"}
+        if self._picture and self._picture.has_failure:
+            labels["back"] = "Restore AZ"
+        elif self._pane.origin:
+            labels["back"] = f"Back to {self._pane.origin}"
+        budget = self.shown.design.goals.monthly_budget_usd
+        if budget is not None and self.shown.bill.total > budget:
+            labels["fit_budget"] = "Fit budget"
+        return labels
 
     def list_minor_keys(self) -> tuple[str, ...]:
         """An opened cluster is written to its files, and a design is saved."""
         minor, major = "export.write", "design.save"
         if self.work.cluster or self.look.view == _EXPORT:
             minor, major = major, minor
-        on_panes = ("question.fail_zone", "design.scenarios")
-        return (*on_panes, minor, "design.quit", "question.previous", major, "design.undo")
+        rarely = ("design.quit", "design.home", "design.scenarios", minor, "question.previous")
+        sometimes = ("design.duplicate", "design.compare", "question.fail_zone", major)
+        return (*rarely, *sometimes, "design.undo", "design.find", "design.steps")
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Return True to enable an action, False to hide it or None to show it disabled."""
-        if action in ("step", "more", "pool", "steps") and self.look.view != DECIDE:
+        if action in ("step", "more", "pool", "answers") and self.look.view != DECIDE:
             return False
         if action == "back":
             return (
@@ -253,7 +259,7 @@ class DesignScreen(WizardScreen[None]):
         if action == "fail_zone":
             return self.look.view != DECIDE or self._decide.has_picture
         if action == "fit_budget":
-            return self.can_fit_budget
+            return self.work.session.can_fit_budget
         if action == "resize":
             return self._can_resize
         if action == "view":
@@ -321,35 +327,34 @@ class DesignScreen(WizardScreen[None]):
     def _draw(self, question: str | None = None) -> None:
         """Redraw all parts of the screen in one batch, with the ``question`` of that key open."""
         with self.app.batch_update():
-            self._draw_bars()
-            self.set_class(self.look.view == DECIDE, "-deciding")
+            self._draw_header()
             if self.look.view == DECIDE:
                 self._decide.draw(question)
             self.views.show(self.look.view, self.shown)
         self.refresh_bindings()
         self._remember_position()
 
-    def _draw_bars(self) -> None:
+    def _draw_header(self) -> None:
         design = self.work.design
         is_preset = self.work.made_from == "preset"
         keeps_tool = design.provisioner.tool is self.work.opened.provisioner.tool
         about = format_platform_line(design, has_preset_tool=is_preset and keeps_tool)
         name = self.work.origin or qualify_name(design, "(name unknown)")
-        self.query_one(TitleBar).show(
-            name, self.work.storage.save_status, about, self.work.storage.alert
-        )
-        counts = render_problem_counts(self._decide.marks)
+        storage, cluster = self.work.storage, self.work.cluster
+        is_urgent = bool(cluster and (cluster.fault or cluster.conflicts))
+        status = DesignStatus(name, storage.save_status, storage.alert, is_urgent, about)
+        counts = render_problem_counts(self._decide.overview.problems)
         # The Problems view counts again after an edit, so its last figure does not flicker.
         if self._counted and (self._counted.evaluation is self.shown or self._problems):
             counts = render_problem_counts(self._counted.problems)
-        self.query_one(ViewBar).show(self.look.view, {_PROBLEMS: counts})
-        self._decide.summary_bar.show(self.shown, self.look.change)
+        self._header.show(status, self.look.view, {_PROBLEMS: counts})
+        self._header.show_figures(HeaderFigures(self.shown, change=self.look.change))
 
     def on_problems_counted(self, event: messages.ProblemsCounted) -> None:
         """Show the number of problems in their tab."""
         event.stop()
         self._counted = event
-        self._draw_bars()
+        self._draw_header()
 
     # --- edits ----------------------------------------------------------------------------------
 
@@ -513,7 +518,7 @@ class DesignScreen(WizardScreen[None]):
     def _offer_return(self, origin: str) -> None:
         if self.look.view == DECIDE != origin:
             self._pane.origin = VIEWS[origin]
-            self._pane.draw_keys()
+            self.refresh_bindings()
 
     def action_find(self) -> None:
         """Open the search dialog and go to the selected result."""
@@ -540,26 +545,27 @@ class DesignScreen(WizardScreen[None]):
         )
         self.app.push_screen(FindScreen(index, self.work.thread_session), go)
 
-    def on_step_chosen(self, event: messages.StepChosen) -> None:
-        """Show the step that was selected in the step list."""
+    def on_answer_row_chosen(self, event: messages.AnswerRowChosen) -> None:
+        """Open the question of a row in the list of answers."""
         event.stop()
-        if event.enter and not self._has_questions(event.step):
-            self.action_view(_EXPORT)
+        row = event.row
+        if row.section is None:
+            self.action_more()
             return
-        self.go_to(event.step)
+        self.go_to(row.section.step, row.key or self._decide.find_first_key(row.section))
         if event.enter:
-            self._decide.take_focus()
+            self.remove_class(ANSWERS_OPEN)
+            self._pane.choose_question()
 
     def on_step_left(self, event: messages.StepLeft) -> None:
         """Continue to the first question of the next step, or the last of the previous one."""
         event.stop()
         before = self.look.step
         if event.direction > 0:
-            self.look.completed.add(before)
             self.views.preload_export()
         self.action_step(event.direction)
         if event.direction < 0 and self.look.step != before:
-            self._pane.open_last_question()
+            self._pane.action_edge(1)
 
     def action_step(self, direction: int) -> None:
         """Go to the next or previous step that has questions, or to Export after the last."""
@@ -623,9 +629,9 @@ class DesignScreen(WizardScreen[None]):
         self._draw()
         self.call_after_refresh(self.take_focus)
 
-    def action_steps(self) -> None:
-        """Move the focus to the step list."""
-        self._decide.rail.open()
+    def action_answers(self) -> None:
+        """Move the focus to the list of answers."""
+        self._decide.overview.widget.open()
 
     def action_more(self) -> None:
         """Toggle the advanced questions."""

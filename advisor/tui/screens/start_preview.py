@@ -91,7 +91,7 @@ class StartPreview(Vertical):
         self._about.border_title = Content(item.name)
         parts = [text, Content(story)]
         if evaluation is not None and not is_imported(evaluation.design):  # it has stand-ins
-            parts.append(_render_main_answers(evaluation.design))
+            parts.append(_render_main_answers(evaluation))
         self._text.update(Content("\n\n").join(part for part in parts if part))
         self._about.scroll_home(animate=False)
         self.set_class(evaluation is not None, "-design")
@@ -132,14 +132,12 @@ def _describe_origin(item: StartItem) -> str:
     )
 
 
-def _render_main_answers(design: Design) -> Content:
-    from advisor.tui.step_questions import STEP_TITLES, list_main_answers  # not for the first paint
+def _render_main_answers(evaluation: Evaluation) -> Content:
+    from advisor.recommend.main_answers import list_main_answers  # not for the first paint
 
-    answers = list_main_answers(design)
     return Content("\n").join(
-        Content.assemble((("" if position else STEP_TITLES[step]).ljust(_LABEL_WIDTH), MUTED), text)
-        for step in STEP_TITLES
-        for position, text in enumerate(answers.get(step, ()))
+        Content.assemble((answer.title.ljust(_LABEL_WIDTH), MUTED), answer.text)
+        for answer in list_main_answers(evaluation.design, evaluation.scenarios.catalog)
     )
 
 

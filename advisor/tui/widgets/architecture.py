@@ -44,10 +44,16 @@ class ArchitecturePicture(LinesWidget):
         self.show_architecture(describe_for_pane(evaluation))
 
     def show_architecture(
-        self, architecture: Architecture, baseline: Architecture | None = None, subject: str = ""
+        self,
+        architecture: Architecture,
+        baseline: Architecture | None = None,
+        subject: str = "",
+        *,
+        with_cidrs: bool = True,
     ) -> None:
         """Draw an architecture, which may be marked with a failure. ``subject`` is a part's key."""
-        picture = build_picture(architecture, baseline)._replace(subject=subject)
+        picture = build_picture(architecture, baseline)
+        picture = picture._replace(subject=subject, has_cidrs=with_cidrs)
         if picture != self._picture:
             self._picture = picture
             self.redraw()

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from textual.binding import ActiveBinding, Binding
     from textual.screen import Screen
 
-MAX_KEYS: Final = 8
+MAX_KEYS: Final = 11
 """This includes the key of the button. The help lists all keys."""
 
 _ENTER_ACTIONS: Final = (
@@ -29,7 +29,6 @@ _ENTER_ACTIONS: Final = (
     "propose.open",
     "form.confirm",
     "start.open",
-    "rail.enter",
 )
 """These stay on the button if the settings give them another key."""
 _FALLBACK_ACTIONS: Final = ("compare.open", "export.write", "compare.back", "view.back")
@@ -49,7 +48,7 @@ class Footer(Widget):
 
     The keys are one text, because Textual's footer recreates one widget per key on every change.
     A widget whose Enter depends on the cursor names that action in ``enter_label``, and any
-    other such action in ``action_labels``.
+    other such action in ``action_labels``, which also shows a key that is hidden otherwise.
     """
 
     DEFAULT_CSS = "Footer { dock: bottom; height: 1; }"
@@ -84,7 +83,13 @@ class Footer(Widget):
             return
         # The footer shows through a dialog, which takes all keys.
         bindings = [*self.screen.active_bindings.values()] if self.screen.is_active else []
-        active = [_apply_own_label(each) for each in bindings if has_key(each.binding)]
+        nodes = {each.node for each in bindings}
+        labels = {node: getattr(node, "action_labels", {}) for node in nodes}
+        active = [
+            _apply_label(each, labels[each.node].get(each.binding.action))
+            for each in bindings
+            if has_key(each.binding)
+        ]
         main = self._find_main_action(active)
         button_width = self._draw_button(main)
         by_action: dict[str, _Hint] = {}
@@ -163,9 +168,10 @@ class Footer(Widget):
             column -= text.cell_length + len(_GAP)
 
 
-def _apply_own_label(active: ActiveBinding) -> ActiveBinding:
-    label = getattr(active.node, "action_labels", {}).get(active.binding.action)
-    return active._replace(binding=replace(active.binding, description=label)) if label else active
+def _apply_label(active: ActiveBinding, label: str | None) -> ActiveBinding:
+    if not label:
+        return active
+    return active._replace(binding=replace(active.binding, description=label, show=True))
 
 
 def _find_binding(bindings: Sequence[Binding], ids: Sequence[str]) -> Binding | None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
 from textual import events
@@ -12,10 +11,11 @@ from textual.geometry import Size
 from advisor.decisions import Step, find_decision_by_path
 from advisor.report.architecture import Architecture, model
 from advisor.report.architecture.zone_failure import mark_zone_failure
+from advisor.report.wording.totals import format_exclusions
 from advisor.scenarios import ScenarioId
 from advisor.tui.messages import PartChosen
 from advisor.tui.picture.targets import TARGET, highlight_target
-from advisor.tui.theme import CURSOR_LINE, ERROR, render_key_hints
+from advisor.tui.theme import CURSOR_LINE, ERROR
 from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
 from advisor.tui.widgets.borders import set_border_subtitle, set_border_title
 
@@ -35,8 +35,6 @@ _ADDRESS_QUESTIONS: Final = frozenset(
     {"vpc", "vpc-range", "subnets", "secondary-ranges", "peer-ranges", "ip-family", "pod-range",
      "pod-subnet-range", "service-range", "custom-networking", "prefix-delegation"}
 )  # fmt: skip
-_KEYS: Final = (("Click", "a part to change it"), ("a", "all scenarios"), ("z", "fail an AZ"))
-_FAILURE_KEYS: Final = (("z", "next AZ"), ("Esc", "restore"))
 
 
 class PreviewPicture(ArchitecturePicture):
@@ -150,7 +148,10 @@ class PreviewPicture(ArchitecturePicture):
             failure = Content.styled(f" · ✖ {architecture.failure}", ERROR)
             self._titles.append(self._titles[0] + failure)
         self._draw_border()
-        self.show_architecture(architecture, baseline, _SUBJECTS.get(self._step, ""))
+        subject = _SUBJECTS.get(self._step, "")
+        self.show_architecture(
+            architecture, baseline, subject, with_cidrs=self._step is Step.NETWORK
+        )
 
     def _draw_border(self) -> None:
         if self._addresses is not None:
@@ -158,12 +159,15 @@ class PreviewPicture(ArchitecturePicture):
         room = self.size.width - 2
         fitting = [title for title in self._titles if title.cell_length <= room]
         set_border_title(self, fitting[-1] if fitting else self._titles[0])
-        keys: Sequence[tuple[str, str]] = _FAILURE_KEYS if self.has_failure else _KEYS
+        set_border_subtitle(self, self._render_note(room))
+
+    def _render_note(self, room: int) -> Content:
+        """Name the question of the part under the pointer, or else what the costs leave out."""
         if found := self._locate_question(self._hovered):
-            keys = [("Click", f"to open {found[1]}")]
-        while keys[1:] and render_key_hints(keys).cell_length > room:
-            keys = keys[1:]
-        set_border_subtitle(self, render_key_hints(keys))
+            return Content(f"Click to open {found[1]}")
+        exclusions = format_exclusions(self._previewed.bill)
+        note = Content(f"Costs {exclusions}" if exclusions else "")
+        return note if note.cell_length <= room else Content()
 
     def _locate_question(self, key: str) -> tuple[QuestionLocation, str] | None:
         if not key:
@@ -180,7 +184,7 @@ class PreviewPicture(ArchitecturePicture):
             self.redraw()
 
     def on_resize(self) -> None:
-        """Show the title and the keys that fit."""
+        """Show the title and the note that fit."""
         self._draw_border()
 
     def on_mouse_move(self, event: events.MouseMove) -> None:

@@ -15,29 +15,27 @@ from textual.widgets import Static
 
 from advisor.tui import messages
 from advisor.tui.answers import get_value_after_choice
-from advisor.tui.decision.frame import render_question_keys
+from advisor.tui.decision.frame import render_answer_status, render_question_title
+from advisor.tui.decision.key_labels import list_key_labels
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.route_screens import (
-    find_first_question,
     find_next_row,
     find_next_screen,
     find_screen,
 )
-from advisor.tui.theme import KEY
+from advisor.tui.theme import MUTED
 from advisor.tui.unbound import declare_action
-from advisor.tui.widgets.answer_rows import AnswerRows
-from advisor.tui.widgets.borders import set_border_subtitle
+from advisor.tui.widgets.borders import set_border_subtitle, set_border_title
 from advisor.tui.widgets.decision_text import DecisionText
 from advisor.tui.wrapping import fit_whole_phrases
 
 if TYPE_CHECKING:
     from advisor.tui.widgets.entry_input import EntryInput
 
-_HELP_HINT: Final = Content.styled("  ? details", KEY)
+_HELP_HINT: Final = Content.styled("  more in Help", MUTED)
 _PAGE: Final = 8
-_QUESTION_LINES: Final = 6
-"""What the rows of a shared screen leave for the active question, at least."""
+_BORDER_MARGIN: Final = 2
 _PANE_LINES_PER_EFFECT_LINE: Final = 8
 _SINGLE_CHOICE: Final = (QuestionKind.ONE, QuestionKind.LIST, QuestionKind.POOLS)
 _ACTIONS_OF_SOME_QUESTIONS: Final[Mapping[str, Callable[..., bool]]] = {
@@ -62,14 +60,16 @@ class QuestionPane(Vertical, can_focus=True):
         Binding("pageup", "page(-1)", "Previous page", show=False, id="question.page_up"),
         Binding("home", f"page({-sys.maxsize})", show=False),
         Binding("end", f"page({sys.maxsize})", show=False),
-        Binding("tab", "go(1)", "Next question", show=False, id="question.next"),
+        Binding("tab", "go(1)", "Next question", show=False, key_display="Tab", id="question.next"),
         Binding("shift+tab", "go(-1)", "Back", key_display="⇧Tab", id="question.previous"),
         Binding("enter", "take", "Continue", id="question.choose"),
         Binding("y", "recommended", "Take ★", id="question.recommended"),
         Binding("z", "screen.fail_zone", "Fail an AZ", id="question.fail_zone"),
         Binding("right", "search", "Search the list", show=False, id="question.search"),
-        Binding("space", "role('add')", "Add a role", show=False, id="role.add"),
-        Binding("space", "switch", "Toggle", show=False, id="question.switch"),
+        Binding(
+            "space", "role('add')", "Add a role", show=False, key_display="Space", id="role.add"
+        ),
+        Binding("space", "switch", "Toggle", show=False, key_display="Space", id="question.switch"),
         Binding("b", "read_vpc", "Read an existing VPC", show=False, id="question.read_vpc"),
         Binding("right", "group('edit')", "Edit the node group", show=False, id="group.edit"),
         Binding("b", "group('types')", "Search other instance types", show=False, id="group.types"),
@@ -80,7 +80,14 @@ class QuestionPane(Vertical, can_focus=True):
         declare_action("save_defaults", "Save as defaults", "question.save_defaults"),
         declare_action("nudge(1)", "Increase value", "question.more"),
         declare_action("nudge(-1)", "Decrease value", "question.less"),
-        Binding("escape", "leave_input", "Leave the input", show=False, id="question.leave"),
+        Binding(
+            "escape",
+            "leave_input",
+            "Leave the input",
+            show=False,
+            key_display="Esc",
+            id="question.leave",
+        ),
         declare_action("edge(-1)", "First question", "question.first"),
         declare_action("edge(1)", "Last question", "question.last"),
     ]
@@ -97,7 +104,7 @@ class QuestionPane(Vertical, can_focus=True):
         """Whether Find opened the active question, so the user did not come for the next one."""
         self._active = 0
         self._max_lines = 0
-        self._rows = AnswerRows()
+        self._place = ""
         self._text = DecisionText()
         self._effects: Static | None = None
         self.effect_phrases: Sequence[Content] = ()
@@ -109,7 +116,6 @@ class QuestionPane(Vertical, can_focus=True):
 
     def compose(self) -> ComposeResult:
         """Create the text. The input is added when a question first needs it."""
-        yield self._rows
         yield self._text
 
     @property
@@ -138,17 +144,23 @@ class QuestionPane(Vertical, can_focus=True):
         return len(find_screen(self.questions, self._active)) > 1
 
     @property
-    def _has_next_row(self) -> bool:
-        return self._active + 1 in find_screen(self.questions, self._active)
-
-    @property
     def _can_follow(self) -> bool:
         return self.current is not None and self.current.can_follow
 
     @property
     def action_labels(self) -> dict[str, str]:
-        """An answer that states a need, such as IPv6, has the ★ until it is handed back."""
-        return {"recommended": "Reset answer"} if self._can_follow else {}
+        """The keys that the active question adds to the footer, or that it names differently."""
+        if self.current is None:
+            return {}
+        labels = list_key_labels(self.current, origin=self.origin)
+        if self.is_typing and not self.is_offering_input:
+            labels.pop("switch", None)
+        if self._can_follow:  # an answer that states a need, such as IPv6, has the ★ until then
+            labels["recommended"] = "Reset answer"
+        later = find_screen(self.questions, self._active).stop - self._active - 1
+        if later:
+            labels["go(1)"] = f"{later} more on {self.current.screen}"
+        return labels
 
     def show(self, questions: Sequence[WizardQuestion], active: str | None = None) -> None:
         """Show the one of ``questions`` whose key is ``active``.
@@ -162,9 +174,9 @@ class QuestionPane(Vertical, can_focus=True):
         if wanted in keys:
             self._active = keys.index(wanted)
         elif active is None:
-            self._active = min(self._active, self._find_last_question())
+            self._active = max(0, min(self._active, len(questions) - 1))
         else:
-            self._active = find_first_question(questions)
+            self._active = 0
         self._open(before)
 
     def update_state(self, **fields: object) -> None:
@@ -216,7 +228,6 @@ class QuestionPane(Vertical, can_focus=True):
         self.take_focus()
         if self._input is not None:
             self._input.set_chosen(True)
-            self.draw_keys()
 
     def offer_input(self) -> None:
         """Let the keys of the tabs work in the input, until the user starts to answer."""
@@ -267,7 +278,6 @@ class QuestionPane(Vertical, can_focus=True):
 
                 self._input = EntryInput(question)
                 self.mount(self._input, before=self._text)
-                self.watch(self._input, "selection", self.draw_keys, init=False)
             self._input.show(question)
         if self._input is not None:
             self._input.display = is_entry
@@ -275,33 +285,24 @@ class QuestionPane(Vertical, can_focus=True):
     def _draw(self) -> None:
         has_input = self._input is not None and self._input.display
         lines = self._max_lines - self._effect_height
-        lines -= self._rows.show(self.questions, self._active, lines - _QUESTION_LINES)
         lines -= 2 if has_input else 0
         self._text.show(self.current, self.state, max(3, lines))
-        self.draw_keys()
+        self._draw_border()
+
+    def show_place(self, place: str) -> None:
+        """Name the position in the list of answers, for a terminal that has no room for it."""
+        self._place = place
+        self._draw_border()
 
     @on(events.Resize)
-    @on(events.DescendantFocus)
-    @on(events.DescendantBlur)
-    def draw_keys(self) -> None:
-        """Name the keys in the border."""
-        is_typing = self.is_attached and self.is_typing
-        keys = render_question_keys(
-            self.current,
-            is_typing=is_typing,
-            is_offered=is_typing and self.is_offering_input,
-            is_text=self._is_text if is_typing else lambda _: False,
-            origin=self.origin,
-            has_next_row=self._has_next_row,
-            can_follow=self._can_follow,
-            more=self.questions[-1].hint if self.questions else "",
-            width=self.size.width,
-        )
-        set_border_subtitle(self, keys)
-
-    def _is_text(self, key: str) -> bool:
-        is_character = len(key) == 1 and key.isascii()
-        return is_character and self._input is not None and self._input.check_consume_key(key, key)
+    def _draw_border(self) -> None:
+        question, width = self.current, self.size.width - _BORDER_MARGIN
+        if question is None:
+            set_border_title(self, Content("Other answers determine this step"))
+            set_border_subtitle(self, Content())
+        else:
+            set_border_title(self, render_question_title(question, self._place, width))
+            set_border_subtitle(self, render_answer_status(question, width))
 
     def activate(self, position: int, *, at_end: bool = False) -> None:
         """Open the question at ``position``. ``at_end`` highlights a multi-select's last option."""
@@ -384,14 +385,6 @@ class QuestionPane(Vertical, can_focus=True):
             # Textual stops a message at the widget whose handler sent it, which is the parent.
             self.post_message(messages.StepLeft(1).set_sender(self))
 
-    def open_last_question(self) -> None:
-        """Open the last question, which is not the toggle for advanced questions."""
-        self.activate(self._find_last_question())
-
-    def _find_last_question(self) -> int:
-        asked = [q for q in self.questions if q.kind is not QuestionKind.MORE]
-        return max(0, len(asked) - 1)
-
     def action_edge(self, direction: int) -> None:
         """Move to the first or last question."""
         if self.questions:
@@ -407,7 +400,7 @@ class QuestionPane(Vertical, can_focus=True):
             and (self.origin or not question.text)
         ):
             return "Edit"
-        return "Show or hide" if question and question.kind is QuestionKind.MORE else "Continue"
+        return "Continue"
 
     def action_take(self) -> None:
         """Select the highlighted option and continue with the next question."""
@@ -469,9 +462,7 @@ class QuestionPane(Vertical, can_focus=True):
         question = self.current
         if question is None:
             return
-        if question.kind is QuestionKind.MORE:
-            self.call_later(self.run_action, "screen.more")
-        elif question.kind is QuestionKind.SUBNETS:
+        if question.kind is QuestionKind.SUBNETS:
             self.post_message(messages.SubnetFormWanted(question))
         elif question.kind is QuestionKind.ROLES:
             self.action_role("edit")
@@ -509,7 +500,7 @@ class QuestionPane(Vertical, can_focus=True):
         if question is None:
             return
         if position is None:
-            if question.kind in (QuestionKind.MORE, QuestionKind.SUBNETS):
+            if question.kind is QuestionKind.SUBNETS:
                 self._select_choice(0)
         elif question.kind is QuestionKind.ENTRY:
             self.post_message(messages.Answered(question, question.choices[position].value))
