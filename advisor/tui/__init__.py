@@ -89,8 +89,6 @@ class WizardContext:
     """Returns the current user's name, which is the default owner of a waiver."""
     warning: str = ""
     """A warning to show at startup, for example about invalid settings."""
-    short_path: bool = True
-    """Whether a new design starts with only the questions that shape the architecture."""
     read_only: bool = False
     """Whether price refresh is disabled. ``store`` and ``recoveries`` then write nothing."""
 

@@ -107,7 +107,7 @@ def mark_problems(problems: Iterable[ProblemMark]) -> Iterator[MarkedQuestion]:
 
 def find_section(question: WizardQuestion, step: Step) -> Section:
     """Return the section of a question of ``step``."""
-    return Section(step, get_screen_title(question.key))
+    return Section(step, question.screen)
 
 
 class OpenStep(NamedTuple):

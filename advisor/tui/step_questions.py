@@ -27,15 +27,8 @@ class QuestionFilter(NamedTuple):
 
     pool: str | None = None
     everything: bool = False
-    short_path: bool = False
-    """Whether the route orders the questions, and hides the others unless ``everything``."""
     pinned: str = ""
     """The ID of a question that the user jumped to, which is shown regardless."""
-
-    @property
-    def is_short(self) -> bool:
-        """Whether only the route is shown."""
-        return self.short_path and not self.everything
 
 
 def list_asked_decisions(design: Design) -> list[Decision]:
@@ -62,7 +55,7 @@ def list_route_steps(design: Design, sight: QuestionFilter) -> tuple[Step, ...]:
     """Return the steps that Enter and Tab lead through, in order."""
     steps = {Step.NODES, Step.REVIEW}
     for each in decisions.registry():
-        wanted = not sight.is_short or is_on_route(each, design)
+        wanted = sight.everything or is_on_route(each, design)
         if wanted and each.wizard_step not in steps and decisions.is_offered(each, design):
             steps.add(each.wizard_step)
     return tuple(step for step in Step if step in steps)
@@ -74,7 +67,7 @@ def _filter_questions(
     """Select a step's visible questions. A step off the route shows its main questions."""
     if sight.everything:
         return asked
-    if sight.short_path and any(is_on_route(each, design) for each in asked):
+    if any(is_on_route(each, design) for each in asked):
         is_shown = is_on_route
         flagged = {name for name, severity in marked.items() if severity is Severity.ERROR}
     else:
@@ -110,8 +103,5 @@ def build_step_questions(
             for each in shown
             if each.pool and pool and decisions.applies_to(each, design, pool.name)
         ]
-    questions = [*pool_questions, *own]
-    if sight.short_path:
-        questions.sort(key=lambda question: get_route_position(question.key))
-        questions = [replace(each, screen=get_screen_title(each.key)) for each in questions]
-    return tuple(questions)
+    questions = sorted((*pool_questions, *own), key=lambda each: get_route_position(each.key))
+    return tuple(replace(each, screen=get_screen_title(each.key)) for each in questions)

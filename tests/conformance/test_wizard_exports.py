@@ -33,7 +33,6 @@ async def test_enter_throughout_ends_in_files_that_the_tool_accepts(
     rules = RuleBook.bundled(catalog)
     app = wizard(
         None,
-        short_path=True,
         export_target=target,
         rules=rules,
         evaluator=lambda design: evaluate(design, catalog, rules, TODAY),

@@ -149,7 +149,6 @@ def opening(
             load=lambda reference: open_design(reference, store),
             recoveries=RecoveryStore(store.root),
             source=source,
-            short_path=False,  # as for a saved design; test_walks.py covers the short path
         )
         return replace(base, **fields)  # type: ignore[arg-type]
 

@@ -109,7 +109,7 @@ async def test_options_of_a_design_with_manifests_leave_the_keys_free(wizard, mo
 
     monkeypatch.setattr(previews, "iter_previews", record)
     shapes = [{"name": "shop/web", "replicas": 6, "cpu_millicores": 500, "memory_mib": 512}]
-    app = wizard(source=load_named("eks-standard", {"workload.shapes": shapes}), short_path=True)
+    app = wizard(source=load_named("eks-standard", {"workload.shapes": shapes}))
     async with app.run_test(size=(120, 40)) as pilot:
         await wait_for_screen(pilot)
         app.screen.open_question("nat")

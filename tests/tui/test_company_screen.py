@@ -35,9 +35,7 @@ def start(wizard, store, tmp_path):
 
     @asynccontextmanager
     async def run(question="roles", preset="eks-standard", **fields):
-        app = wizard(
-            preset, short_path=True, load_defaults=lambda: load_defaults(context), **fields
-        )
+        app = wizard(preset, load_defaults=lambda: load_defaults(context), **fields)
         async with app.run_test(size=(80, 24)) as pilot:
             user = Walker(pilot)
             await wait_until_idle(pilot)

@@ -26,7 +26,7 @@ def test_a_label_keeps_its_numbers_whole():
 @pytest.mark.slow
 async def test_the_reason_of_a_design_says_where_the_rest_is(wizard):
     context = get_context()
-    app = wizard(None, short_path=True, rules=context.rules, evaluator=context.evaluate)
+    app = wizard(None, rules=context.rules, evaluator=context.evaluate)
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
         await user.wait_for("What do you need?")

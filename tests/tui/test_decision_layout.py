@@ -171,7 +171,7 @@ def test_a_long_list_scrolls_and_shows_the_price_in_each_region(ask):
 def test_the_short_route_has_no_cut_text_and_its_reasons_are_sentences(
     open_session, catalog, preset
 ):
-    session, sight, reasons = open_session(preset), QuestionFilter(short_path=True), []
+    session, sight, reasons = open_session(preset), QuestionFilter(), []
     for step in list_route_steps(session.design, sight):
         for question in build_step_questions(session.design, catalog, step, sight, {}):
             shortened = shorten_option_list(question, session)

@@ -36,7 +36,7 @@ async def wait_for_text(app, text):
 @asynccontextmanager
 async def open_new_design(wizard, budget=""):
     context = get_context()
-    app = wizard(None, short_path=True, rules=context.rules, evaluator=context.evaluate)
+    app = wizard(None, rules=context.rules, evaluator=context.evaluate)
     async with app.run_test(size=SIZE) as pilot:
         user = User(pilot)
         await user.wait_for("What do you need?")

@@ -35,7 +35,6 @@ def start(wizard, catalog):
             source=design and LoadedDesign(InputKind.PRESET, design, None),
             evaluator=lambda design: evaluate(design, catalog, rules, TODAY),
             rules=rules,
-            short_path=True,
         )
 
     return open_design

@@ -10,7 +10,7 @@ from tests.unit.recommend.sessions import get_context
 @pytest.mark.slow
 async def test_each_change_is_previewed_and_enter_applies_one(wizard):
     context = get_context()
-    app = wizard(None, short_path=True, rules=context.rules, evaluator=context.evaluate)
+    app = wizard(None, rules=context.rules, evaluator=context.evaluate)
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
         await user.wait_for("What do you need?")

@@ -111,7 +111,7 @@ def may_finish():
 @pytest.fixture
 def app(wizard, context, searches, monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)
-    return wizard(None, short_path=True, **context)
+    return wizard(None, **context)
 
 
 @pytest.mark.slow
@@ -316,7 +316,7 @@ async def test_the_export_target_and_the_optional_needs_reach_the_search(
         raise new_design.AdvisorError(f"{answers.needs['tool']}, {needs}.{runs}")
 
     monkeypatch.setattr(recommendations, "suggest_designs", suggest)
-    app = wizard(None, short_path=True, export_target="eksctl", **context)
+    app = wizard(None, export_target="eksctl", **context)
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
         screen = await user.wait_for("✖ eksctl, False, 1.5.")

@@ -178,7 +178,7 @@ async def submit_form(pilot, **texts):
 
 @pytest.mark.slow
 async def test_enter_on_arrival_continues_and_changes_nothing(wizard):
-    app = wizard("spot-saver", short_path=True)
+    app = wizard("spot-saver")
     async with app.run_test(size=SMALL) as pilot:
         assert "● workers" in await open_nodes(pilot)
         await pilot.press("enter")
@@ -188,7 +188,7 @@ async def test_enter_on_arrival_continues_and_changes_nothing(wizard):
 
 @pytest.mark.slow
 async def test_the_form_rejects_bad_values_and_applies_good_ones_as_one_edit(wizard):
-    app = wizard("eks-standard", short_path=True)
+    app = wizard("eks-standard")
     good = {"name": "web", "types": "m7g.xlarge", "min": "4", "max": "40", "spot": "100"}
     good |= {"labels": "team=web", "taints": "web=true:NoSchedule"}
     async with app.run_test(size=SMALL) as pilot:
@@ -218,7 +218,7 @@ async def test_the_form_rejects_bad_values_and_applies_good_ones_as_one_edit(wiz
 
 @pytest.mark.slow
 async def test_a_group_is_duplicated_and_removed_but_not_the_last(wizard):
-    app = wizard("ha-kops", short_path=True)
+    app = wizard("ha-kops")
     async with app.run_test(size=SMALL) as pilot:
         before = app.work.design.nodes
         assert "● workers-2" in await open_nodes(pilot, "home", "down", "space", "d", "enter")

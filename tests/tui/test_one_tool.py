@@ -26,9 +26,7 @@ DIALOG = "Switch to another tool?"
 @pytest.fixture
 def app(wizard):
     context = get_context()
-    return wizard(
-        None, short_path=True, export_target="kops", rules=context.rules, evaluator=context.evaluate
-    )
+    return wizard(None, export_target="kops", rules=context.rules, evaluator=context.evaluate)
 
 
 async def ask_for_external_etcd(pilot):

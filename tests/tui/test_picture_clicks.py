@@ -64,7 +64,7 @@ def read_backgrounds(app, y):
 
 @pytest.mark.slow
 async def test_the_pointer_highlights_a_part_and_a_click_opens_its_question(wizard):
-    app = wizard(short_path=True)
+    app = wizard()
     async with app.run_test(size=(120, 40)) as pilot:
         screen = await wait_until_idle(pilot)
         nat, total = find_place(screen, "│ NAT"), find_place(screen, "│ Total")

@@ -67,7 +67,7 @@ def start(wizard, context, searches, store):
     @asynccontextmanager
     async def run(saved=None):
         source = open_design(saved, store) if saved else None
-        app = wizard(None, source=source, short_path=True, **context)
+        app = wizard(None, source=source, **context)
         async with app.run_test(size=(120, 40)) as pilot:
             user = Walker(pilot)
             if not saved:

@@ -32,7 +32,7 @@ def _still(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
 async def test_the_main_decisions(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
-    app = wizard("ha-kops", short_path=True)
+    app = wizard("ha-kops")
     async with app.run_test(size=size) as pilot:
         assert isinstance(app.screen, DesignScreen)
         for question in ("zone-count", "control-plane-count", "etcd-topology", "nat", "vpc"):

@@ -115,7 +115,7 @@ async def test_a_value_can_be_typed_after_an_answer(answer_pods, keys, vcpus):
     [("Size in pods", "600", "cpu-requests"), ("Tags", "team=shop", "permissions-boundary")],
 )
 async def test_a_tab_key_works_after_a_question_that_find_opened(wizard, title, text, following):
-    async with wizard("eks-standard", short_path=True).run_test(size=(120, 40)) as pilot:
+    async with wizard("eks-standard").run_test(size=(120, 40)) as pilot:
         user = Walker(pilot)
         await user.press("slash")
         await user.type(title)

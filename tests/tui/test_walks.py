@@ -108,7 +108,6 @@ def start(wizard, catalog, rules):
             ),
             evaluator=lambda design: evaluate(design, catalog, rules, TODAY),
             rules=rules,
-            short_path=True,
             **fields,
         )
         async with app.run_test(size=(80, 24)) as pilot:

@@ -10,10 +10,10 @@ from advisor.tui.decision.state import Previews
 from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.theme import MUTED, ONE_WAY, RECOMMENDED, SUCCESS, WARNING
 from advisor.tui.wrapping import (
-    count_fitting_texts,
     cut_text,
     fit_phrases,
     fit_whole_phrases,
+    fit_whole_sentences,
     split_sentences,
     wrap_text,
 )
@@ -21,7 +21,7 @@ from advisor.tui.wrapping import (
 if TYPE_CHECKING:
     from advisor.recommend import Recommendation
 
-_MAX_EXPLANATION_WORDS: Final = 22
+_MAX_EXPLANATION_LINES: Final = 5
 
 
 def render_lead(
@@ -47,8 +47,8 @@ def render_lead(
     )
     if question.choices:
         height = min(height, 2 if compact else 3)
-    why = Content.styled(_shorten_explanation(question), MUTED)
-    room = min(4, height)
+    room = min(_MAX_EXPLANATION_LINES, height)
+    why = Content.styled(_shorten_explanation(question, width, room), MUTED)
     if note:  # it says more than half a sentence would
         lines = [*note, *fit_whole_phrases([why], width, room - len(note))]
     else:
@@ -59,14 +59,11 @@ def render_lead(
     return lines
 
 
-def _shorten_explanation(question: WizardQuestion) -> str:
+def _shorten_explanation(question: WizardQuestion, width: int, height: int) -> str:
     """Return the leading sentences of the explanation. The help has all of it."""
-    sentences = split_sentences(question.why)
     if question.choices:  # the first sentence says what is asked, and the options say the rest
-        return sentences[0]
-    if question.kind is QuestionKind.ENTRY and question.screen:
-        return " ".join(sentences[: count_fitting_texts(sentences, _MAX_EXPLANATION_WORDS)])
-    return question.why
+        return split_sentences(question.why)[0]
+    return fit_whole_sentences(question.why, width, height)
 
 
 def _render_headline(recommendation: Recommendation) -> Content:

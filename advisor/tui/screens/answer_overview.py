@@ -60,7 +60,7 @@ class AnswerOverview:
         marks, advanced = [*known.marks, *departures], set(self._iter_advanced_steps())
         self.widget.show(list_answer_rows(known.answers, marks, opened, advanced))
         titles = [answer.title for answer in known.answers]
-        screen = get_screen_title(current.key) if current else ""
+        screen = current.screen if current else ""
         return f"{titles.index(screen) + 1}/{len(titles)}" if screen in titles else ""
 
     def _iter_advanced_steps(self) -> Iterator[Step]:

@@ -51,16 +51,7 @@ _FRAME_LINES: Final = 4
 """The header, the footer and the question's border."""
 _NODES_LINES: Final = 17
 """With fewer lines than this, the Nodes screen covers the picture."""
-_PICTURE_LINES: Final = (
-    (54, 31),
-    (48, 26),
-    (40, 18),
-    (36, 15),
-    (32, 12),
-    (28, 10),
-    (23, 7),
-    (0, 0),
-)
+_PICTURE_LINES: Final = ((54, 31), (48, 26), (40, 17), (36, 14), (32, 12), (28, 9), (23, 7), (0, 0))
 """The lines that the picture keeps, by the least terminal height."""
 _WIDTH_WITH_ANSWERS: Final = 100
 

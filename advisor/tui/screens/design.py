@@ -33,10 +33,7 @@ from advisor.tui.small_terminal import (
     WizardScreen,
     is_terminal_too_small,
 )
-from advisor.tui.step_questions import (
-    QuestionFilter,
-    list_route_steps,
-)
+from advisor.tui.step_questions import list_route_steps
 from advisor.tui.timers import call_after
 from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.answer_list import ANSWERS_OPEN
@@ -111,9 +108,7 @@ class DesignScreen(WizardScreen[None]):
         """Create the screen, which opens on ``view``, or on the ``question`` with that ID."""
         super().__init__()
         self.work = work
-        sight = QuestionFilter(short_path=opening.short_path)
-        first = list_route_steps(work.design, sight)[0]
-        self.look = NavigationState(step=first, view=view, sight=sight)
+        self.look = NavigationState(view=view)
         self.shown = work.quick_evaluation
         """The evaluation on screen, which can briefly lag behind the design during input."""
         self._evaluated = self.shown
@@ -461,6 +456,8 @@ class DesignScreen(WizardScreen[None]):
         if step != self.look.step:
             self.look.change = ()  # the edited question is no longer visible
         self.look.step, self.look.view = step, DECIDE
+        if key:  # it may be off the route
+            self.look.sight = self.look.sight._replace(pinned=key.partition("@")[0])
         self._draw(key)
 
     def open_question(self, decision_id: str) -> None:
@@ -468,7 +465,6 @@ class DesignScreen(WizardScreen[None]):
         offered = decisions.list_wizard_decisions(self.work.design)
         decision = next(each for each in offered if each.id == decision_id)
         group = get_selected_node_group(self.work.design, self.look.sight.pool)
-        self.look.sight = self.look.sight._replace(pinned=decision_id)
         self.go_to(
             decision.wizard_step,
             f"{decision_id}@{group.name}" if decision.pool and group else decision_id,
@@ -493,9 +489,7 @@ class DesignScreen(WizardScreen[None]):
             self._open_location(found)
 
     def _open_location(self, found: QuestionLocation) -> None:
-        self.look.sight = self.look.sight._replace(
-            pool=found.pool or self.look.sight.pool, pinned=found.decision_id
-        )
+        self.look.sight = self.look.sight._replace(pool=found.pool or self.look.sight.pool)
         self.go_to(found.step, found.key)
         self._pane.choose_question()
 
@@ -659,6 +653,7 @@ class DesignScreen(WizardScreen[None]):
         from advisor.tui.screens.help import (
             build_help_dialog,
             render_export_help,
+            render_mark_legend,
             render_question_help,
         )
 
@@ -671,6 +666,6 @@ class DesignScreen(WizardScreen[None]):
             text = render_question_help(question, self._pane.state.previews)
             if effects := self._pane.effect_phrases:
                 text = Content("\n").join((*effects, Content(), text))
-            topic = question.title, text
+            topic = question.title, text + "\n\n" + render_mark_legend()
         is_hidden = is_terminal_too_small(self)
         self.app.push_screen(build_help_dialog(self, None if is_hidden else topic))

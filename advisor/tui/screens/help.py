@@ -12,12 +12,24 @@ from textual.screen import Screen
 
 from advisor.recommend import OptionRow
 from advisor.report.wording.setup import explain_setup
+from advisor.tui.answer_rows import AnswerMark
 from advisor.tui.decision.consequences import list_consequences, list_dependent_changes
 from advisor.tui.decision.state import Previews
 from advisor.tui.questions import QuestionChoice, QuestionKind, WizardQuestion
 from advisor.tui.screens.dialogs import Reading
-from advisor.tui.theme import CHOSEN, MUTED, ONE_WAY, OPEN, RECOMMENDED, SUCCESS, TICKED, UNTICKED
+from advisor.tui.theme import (
+    CHOSEN,
+    KEY,
+    MUTED,
+    ONE_WAY,
+    OPEN,
+    RECOMMENDED,
+    SUCCESS,
+    TICKED,
+    UNTICKED,
+)
 from advisor.tui.unbound import has_key
+from advisor.tui.widgets.answer_list import MARK_SYMBOLS
 
 _EXPORT_SYMBOLS: Final = {
     "→": "An action, which Enter runs",
@@ -35,6 +47,23 @@ _EXPORT_SYMBOLS: Final = {
     f"{TICKED} {UNTICKED}": "An add-on that is installed, or left out",
     "$5+, usage": "Dollars per month, with charges that have no price",
 }
+_ANSWER_MARKS: Final = {
+    AnswerMark.MISSING: "A value that only you can fill in",
+    AnswerMark.ERROR: "An error, which Problems explains",
+    AnswerMark.OUTAGE: "An outage risk",
+    AnswerMark.WARNING: "A warning",
+    AnswerMark.DEPARTURE: "An answer that is not the recommended one",
+    AnswerMark.ADVICE: "Advice",
+}
+
+
+def render_mark_legend() -> Content:
+    """Render what the marks in the list of answers mean."""
+    lines = (
+        Content.styled(*MARK_SYMBOLS[mark]).pad_right(17) + text
+        for mark, text in _ANSWER_MARKS.items()
+    )
+    return Content("\n").join((Content.styled("Marks of the answers", KEY), *lines))
 
 
 def render_key_list(screen: Screen[Any]) -> Content:

@@ -36,7 +36,7 @@ def recommend(**needs):
 
 
 def list_ingress_questions(wizard):
-    sight = QuestionFilter(short_path=True)
+    sight = QuestionFilter()
     return [
         q.key for q in build_step_questions(wizard.design, wizard.catalog, Step.INGRESS, sight, {})
     ]
