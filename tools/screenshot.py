@@ -151,6 +151,7 @@ def _without_leading_blanks(match: re.Match[str]) -> str:
 
 def build_wizard_options(folder: Path, design: str | None) -> WizardContext:
     """Build the wizard's startup options with no saved designs and a fixed date."""
+    os.environ.update(TERM="xterm-256color", COLORTERM="truecolor")  # the themes follow these
     context = api.Context.create(at=TODAY, home=folder / "home")
     return replace(prepare_wizard(context, design, InputOptions()), theme=DARK.name)
 

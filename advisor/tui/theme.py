@@ -6,12 +6,8 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-from rich.color import Color as RichColor
-from rich.segment import Segment
-from rich.style import Style as RichStyle
 from textual.color import Color
 from textual.content import Content
-from textual.filter import LineFilter
 from textual.theme import Theme
 
 if TYPE_CHECKING:
@@ -101,7 +97,29 @@ LIGHT: Final = Theme(
     },
 )
 
-_PLAIN, _QUIET, _GROUND = "ansi_bright_white", "ansi_white", "ansi_black"
+CURSOR_MARK: Final = "ansi_bright_black"
+"""With few colors, this background marks the cursor's line, which a filter then reverses."""
+
+
+def _build_ansi_variables(*, ink: str, quiet: str, paper: str, primary: str) -> dict[str, str]:
+    """Replace Textual's defaults, which are tints or assume the terminal's own background."""
+    names_by_color = (
+        (ink, ("ansi-foreground", "text", "footer-foreground", "block-cursor-foreground")),
+        (ink, ("block-cursor-blurred-foreground", "input-cursor-background")),
+        (quiet, ("text-muted", "text-disabled", "foreground-muted", "foreground-disabled")),
+        (quiet, ("border-blurred", "pane-border", "scrollbar")),
+        (paper, ("ansi-background", "input-cursor-foreground", "input-selection-foreground")),
+        (paper, ("scrollbar-background", "scrollbar-background-hover")),
+        (paper, ("scrollbar-background-active", "primary-muted", "secondary-muted")),
+        (primary, ("border", "footer-key-foreground", "input-selection-background")),
+        (primary, ("scrollbar-hover", "scrollbar-active")),
+        (CURSOR_MARK, ("row-cursor", "block-cursor-background")),
+    )
+    variables = {name: color for color, names in names_by_color for name in names}
+    variables["input-cursor-text-style"] = "none"
+    variables["block-cursor-blurred-text-style"] = "bold underline"
+    return variables
+
 
 ANSI_16_COLOR: Final = Theme(
     name="k8s-advisor-16-colours",
@@ -113,67 +131,82 @@ ANSI_16_COLOR: Final = Theme(
     warning="ansi_bright_yellow",
     error="ansi_bright_red",
     success="ansi_bright_green",
-    foreground=_PLAIN,
-    background=_GROUND,
-    variables={
-        "ansi-background": _GROUND,
-        "ansi-foreground": _PLAIN,
-        "text": _PLAIN,
-        "text-muted": _QUIET,
-        "text-disabled": _QUIET,
-        "foreground-muted": _QUIET,
-        "foreground-disabled": _QUIET,
-        "border": "ansi_bright_cyan",
-        "border-blurred": _QUIET,
-        "pane-border": _QUIET,
-        "row-cursor": "ansi_bright_black",
-        "block-cursor-foreground": _GROUND,
-        "block-cursor-background": _PLAIN,
-        "input-cursor-foreground": _GROUND,
-        "input-cursor-background": _PLAIN,
-        "input-cursor-text-style": "none",
-        "input-selection-foreground": _GROUND,
-        "input-selection-background": "ansi_bright_cyan",
-        "footer-foreground": _PLAIN,
-        "footer-background": _GROUND,
-        "footer-item-background": _GROUND,
-        "footer-description-foreground": _PLAIN,
-        "footer-description-background": _GROUND,
-        "footer-key-foreground": "ansi_bright_cyan",
-    },
+    foreground="ansi_bright_white",
+    background="ansi_black",
+    variables=_build_ansi_variables(
+        ink="ansi_bright_white", quiet="ansi_white", paper="ansi_black", primary="ansi_bright_cyan"
+    ),
 )
 """The theme for terminals with only the 16 ANSI colors."""
 
+# Yellow, green and cyan are too pale for a white background in common palettes.
+_ANSI_LIGHT: Final = Theme(
+    name=LIGHT.name,
+    ansi=True,
+    dark=False,
+    primary="ansi_blue",
+    secondary="ansi_blue",
+    accent="ansi_blue",
+    warning="ansi_magenta",
+    error="ansi_red",
+    success="ansi_blue",
+    foreground="ansi_black",
+    background="ansi_bright_white",
+    variables=_build_ansi_variables(
+        ink="ansi_black", quiet="ansi_black", paper="ansi_bright_white", primary="ansi_blue"
+    ),
+)
 
-class ReverseCursorLineFilter(LineFilter):
-    """Renders the cursor line in reverse video on terminals with few or no colors.
+_DARK_GRAYS: Final = ("#121212", "#1c1c1c", "#262626", "#3a3a3a", "#bcbcbc")
+_LIGHT_GRAYS: Final = ("#ffffff", "#eeeeee", "#e4e4e4", "#dadada", "#444444")
 
-    Colored text is often unreadable on a highlight background, and Textual (8.x) lists cannot
-    reverse a line. The stylesheet gives the line a unique background color that this filter
-    detects.
-    """
 
-    _MARK: Final = RichColor.parse("bright_black").number
-    _REVERSED: Final = RichStyle(color="bright_white", bgcolor="black", reverse=True)
-
-    def apply(self, segments: list[Segment], background: Color) -> list[Segment]:
-        """Return ``segments`` with those on the cursor line reversed."""
-        return [
-            Segment(text, style + self._REVERSED, control)
-            if style is not None and style.bgcolor and style.bgcolor.number == self._MARK
-            else Segment(text, style, control)
-            for text, style, control in segments
-        ]
+def _use_pure_grays(theme: Theme) -> Theme:
+    """Adapt a theme to 256 colors, in which a bluish gray would be rounded to navy or teal."""
+    background, surface, panel, cursor, muted = _DARK_GRAYS if theme.dark else _LIGHT_GRAYS
+    grays = {
+        "cursor-tint": muted,
+        "foreground-muted": muted,
+        "row-cursor": cursor,
+        "block-cursor-background": cursor,
+        "block-cursor-blurred-background": panel,
+        "primary-muted": cursor,
+        "secondary-muted": panel,
+        "focused-field": "#80808060",
+        "added-line": "transparent",
+        "removed-line": "transparent",
+    }
+    variables = theme.variables | grays
+    return replace(theme, background=background, surface=surface, panel=panel, variables=variables)
 
 
 THEMES: Final = (DARK, LIGHT, COLOUR_BLIND, ANSI_16_COLOR)
+THEME_LABELS: Final = {
+    DARK.name: "Dark",
+    LIGHT.name: "Light",
+    COLOUR_BLIND.name: "Dark, for color blindness",
+    ANSI_16_COLOR.name: "Dark, in the terminal's 16 colors",
+}
+"""The themes that the wizard offers. Textual's own can only be named in the settings."""
+
+
+def list_themes(color_system: str | None) -> tuple[Theme, ...]:
+    """Return ``THEMES``, under the same names, in the colors of one of Rich's color systems."""
+    if color_system == "truecolor":
+        return THEMES
+    if color_system == "256":
+        return (*map(_use_pure_grays, (DARK, LIGHT, COLOUR_BLIND)), ANSI_16_COLOR)
+    dark = replace(ANSI_16_COLOR, name=DARK.name)
+    color_blind = replace(ANSI_16_COLOR, name=COLOUR_BLIND.name, success="ansi_bright_cyan")
+    return dark, _ANSI_LIGHT, color_blind, ANSI_16_COLOR
 
 
 def derive_theme_variables(theme: Theme) -> dict[str, str]:
     """Return the wizard's own variables, for a theme that does not set them."""
     return {
         "pane-border": "#808080",
-        "row-cursor": "#80808040",
+        "cursor-tint": theme.primary,
+        "row-cursor": CURSOR_MARK if theme.ansi else "#80808040",
         "added-line": _tint(theme.success, 0.12),
         "removed-line": _tint(theme.error, 0.12),
         "focused-field": _tint(theme.primary, 0.35),
