@@ -39,8 +39,8 @@ _KEY_TIMEOUT_SECONDS: Final = 1.0
 
 _BUSY_SECONDS: Final = 0.2
 """A shorter wait is not shown, because the notice would only flicker."""
-_OTHER_INPUT: Final = (
-    events.Paste, events.MouseDown, events.MouseUp, events.MouseScrollDown, events.MouseScrollUp
+_MOUSE_INPUT: Final = (
+    events.MouseDown, events.MouseUp, events.MouseScrollDown, events.MouseScrollUp
 )  # fmt: skip
 
 
@@ -103,10 +103,10 @@ class BaseApp(App[R]):
         self.is_busy = True
 
     def _must_queue(self, event: events.Event) -> bool:
-        """A paste or a click overtakes keys, but neither an edit nor input that waits for one."""
-        if isinstance(event, _OTHER_INPUT):
+        """A click overtakes keys, but not a paste, an edit or the input that waits for one."""
+        if isinstance(event, _MOUSE_INPUT):
             return not all(isinstance(each, events.Key) for each in self._typed)
-        return isinstance(event, events.Key)
+        return isinstance(event, events.Key | events.Paste)
 
     @property
     def _is_exiting(self) -> bool:

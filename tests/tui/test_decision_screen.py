@@ -101,6 +101,16 @@ async def test_a_text_question_takes_text_at_once(wizard, how):
         assert app.work.design.nodes == presets.load("eks-private").nodes
 
 
+async def test_a_paste_waits_for_the_keys_before_it(wizard):
+    app = wizard("eks-private")
+    async with app.run_test(size=SMALL) as pilot:
+        app.screen.open_question("vpc")
+        await wait_for_screen(pilot)
+        for event in (*(events.Key(key, key) for key in VPC[:5]), events.Paste(VPC[5:])):
+            app.post_message(event)
+        assert VPC in await wait_until_idle(pilot)
+
+
 async def test_navigation_keys_work_until_a_text_is_typed(wizard):
     app = wizard()
     async with app.run_test(size=SMALL) as pilot:
