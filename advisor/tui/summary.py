@@ -12,6 +12,7 @@ from textual.content import Content
 
 from advisor.evaluate import Evaluation
 from advisor.model.assumed_fields import is_assumed
+from advisor.model.node_zones import count_node_zones
 from advisor.model.text import printable
 from advisor.recommend import Requirement, list_requirements
 from advisor.recommend.requirements import REGULATED
@@ -32,8 +33,9 @@ from advisor.tui.theme import (
     render_finding_counts,
 )
 
-_CAPACITY_RULES: Final = frozenset({"AZ-006", "NODE-047", "NODE-048", "NODE-074"})
+_CAPACITY_RULES: Final = frozenset({"NODE-047", "NODE-048", "NODE-074"})
 """Rules that report insufficient node capacity for the workload."""
+_ZONE_CAPACITY_RULE: Final = "AZ-006"
 _TOO_FEW_NODES: Final = Content.styled("but too few nodes", WARNING)
 _AT_TYPICAL_PRICES: Final = Content.styled(" at typical Spot prices", WARNING)
 _VERDICTS: Final = {
@@ -69,7 +71,10 @@ def render_price_basis(evaluation: Evaluation) -> Content:
 
 
 def _has_too_few_nodes(evaluation: Evaluation) -> bool:
-    return any(finding.rule in _CAPACITY_RULES for finding in evaluation.findings.fired)
+    rules = _CAPACITY_RULES
+    if count_node_zones(evaluation.design) > 1:  # no number of nodes outlasts their only AZ
+        rules |= {_ZONE_CAPACITY_RULE}
+    return any(finding.rule in rules for finding in evaluation.findings.fired)
 
 
 def misses_budget_at_high_spot_prices(evaluation: Evaluation) -> bool:

@@ -14,9 +14,11 @@ from rich.cells import cell_len
 from advisor import decisions, presets
 from advisor.catalog import bundled
 from advisor.decisions import Step
+from advisor.decisions.zone_count import ZONE_COUNT
 from advisor.errors import AdvisorError
 from advisor.formats import eksctl
 from advisor.model import paths
+from advisor.session import Session
 from advisor.tui.answers import get_value_after_choice, parse_typed_answer
 from advisor.tui.decision.layout import DecisionLayout
 from advisor.tui.decision.state import DecisionState
@@ -223,3 +225,14 @@ def test_the_summary_line_says_if_the_total_pays_for_too_few_nodes(judge, rule, 
     fired = (replace(evaluation.findings.fired[0], rule=rule),)
     evaluation = replace(evaluation, findings=replace(evaluation.findings, fired=fired))
     assert ("/month but too few nodes" in render_summary_line(evaluation, 118).plain) == is_named
+
+
+@pytest.mark.parametrize("preset", ["ha-kops", "eks-standard"])
+@pytest.mark.parametrize("zones", [1, 2])
+def test_more_nodes_are_no_remedy_for_a_single_az(judge, preset: str, zones: int) -> None:
+    session = Session(DESIGNS[preset], judge, catalog=CATALOG)
+    session.answer(ZONE_COUNT, zones)
+    evaluation = session.evaluation
+    fired = (replace(evaluation.findings.fired[0], rule="AZ-006"),)
+    evaluation = replace(evaluation, findings=replace(evaluation.findings, fired=fired))
+    assert ("too few nodes" in render_price_basis(evaluation).plain) == (zones > 1)
