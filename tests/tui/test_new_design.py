@@ -326,6 +326,23 @@ async def test_the_export_target_and_the_optional_needs_reach_the_search(
         await user.press("down space right space", then="eksctl, True, 1.0. jobs pci")
 
 
+async def test_a_framework_shows_its_private_api_and_keeps_the_answer(wizard, context, monkeypatch):
+    def suggest(answers, _, **__):
+        raise new_design.AdvisorError(f"Answer: {answers.needs['network']}.")
+
+    monkeypatch.setattr(recommendations, "suggest_designs", suggest)
+    async with wizard(None, short_path=True, **context).run_test(size=(80, 24)) as pilot:
+        user = User(pilot)
+        await user.wait_for("Answer: public.")
+        await user.press("down down down down down down space", then="○ Public  ● Private API")
+        await user.wait_for("Answer: public.")
+        await user.press("space", then="● Public  ○ Private API")
+        await user.press("space up up left", then="Answer: isolated.")
+        await user.press("right", then="Answer: private-api.")
+        await user.press("down down space", then="[ ] PCI DSS")
+        assert "○ Public  ● Private API" in await wait_until_idle(pilot)
+
+
 @pytest.mark.slow
 async def test_open_needs_stand_below_the_designs_and_in_the_details(app, tmp_path):
     async with app.run_test(size=(80, 24)) as pilot:

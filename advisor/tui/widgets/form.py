@@ -45,14 +45,32 @@ class ChoiceField(RadioSet, inherit_bindings=False):
         buttons[chosen].BUTTON_INNER = CHOSEN
         super().__init__(*buttons, name=name, id=f"field-{name}", compact=True)
         self._buttons, self._values = buttons, tuple(choices.values())
+        self._shows_stand_in = False
 
     def read(self) -> Any:
-        """Return the chosen value."""
-        return self._values[max(0, self.pressed_index)]
+        """Return the value that the user chose."""
+        return self._values[0 if self._shows_stand_in else max(0, self.pressed_index)]
+
+    def overrule_first(self, *, is_overruled: bool) -> None:
+        """Disable the first choice, and show the second in its place, or undo that."""
+        first, second, *_ = self._buttons
+        first.disabled = is_overruled
+        if is_overruled and first.value:
+            self._shows_stand_in = second.value = True
+        elif not is_overruled and self._shows_stand_in:
+            first.value = True
+
+    def on_radio_set_changed(self, event: RadioSet.Changed) -> None:
+        """Note that the stand-in of an overruled choice is gone."""
+        if event.pressed is not self._buttons[1]:
+            self._shows_stand_in = False
 
     def action_choose(self, direction: int) -> None:
         """Choose the next or the previous value."""
-        self._buttons[(self.pressed_index + direction) % len(self._buttons)].value = True
+        position = (self.pressed_index + direction) % len(self._buttons)
+        if self._buttons[position].disabled:
+            position = (position + direction) % len(self._buttons)
+        self._buttons[position].value = True
 
 
 class CheckField(Checkbox, inherit_bindings=False):

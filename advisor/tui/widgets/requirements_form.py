@@ -17,7 +17,15 @@ from textual.widgets import Checkbox, Input, RadioSet, Select, Static
 from advisor.errors import AdvisorError
 from advisor.model import first_needs
 from advisor.model.vocabulary import Framework, Tool
-from advisor.tui.widgets.form import CheckField, Field, FormRow, ListField, NumberField, TextField
+from advisor.tui.widgets.form import (
+    CheckField,
+    ChoiceField,
+    Field,
+    FormRow,
+    ListField,
+    NumberField,
+    TextField,
+)
 from advisor.tui.widgets.requirement_rows import build_rows, name_box
 
 if TYPE_CHECKING:
@@ -226,7 +234,15 @@ class RequirementsForm(Vertical):
         event.stop()
         if event.checkbox.name == _STEADY_DEMAND and self._settings:
             self._follow_steady_demand_box()
+        self._follow_framework_boxes()
         self._report_change()
+
+    def _follow_framework_boxes(self) -> None:
+        """The regulated baseline has a private API, which overrules the first choice, Public."""
+        names = (name_box(first_needs.COMPLIANCE.name, framework) for framework in Framework)
+        is_regulated = any(self._get_field(name, CheckField).value for name in names)
+        network = self._get_field(first_needs.NETWORK.name, ChoiceField)
+        network.overrule_first(is_overruled=is_regulated)
 
     def _follow_steady_demand_box(self) -> None:
         from advisor.decisions.needs import DEFAULT_PEAK_FACTOR
