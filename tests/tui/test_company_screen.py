@@ -53,11 +53,11 @@ def list_notifications(user):
 @pytest.mark.slow
 async def test_roles_are_added_edited_and_removed(start):
     async with start() as user:
-        await user.press("x right space", then="Add a role")
+        await user.press("x right space", then="The default is admin")
         assert "[bold]" in await user.enter("[bold]")
         await user.press("ctrl+u")
         await user.enter(SSO)
-        await user.press("space", then="Add a role")
+        await user.press("space", then="The default is view, because there is already an admin.")
         await user.type(ARN)
         await user.press("down left down")
         await user.enter("shop billing")

@@ -8,7 +8,8 @@ from typing import Any, ClassVar, Final
 from textual import events
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.widgets import Input
+from textual.content import Content
+from textual.widgets import Input, Static
 
 from advisor.decisions.company_notation import parse_namespaces, parse_role_arn, quote_role_arn
 from advisor.errors import AdvisorError
@@ -16,13 +17,17 @@ from advisor.model.company import RoleAccess
 from advisor.model.vocabulary import Permissions
 from advisor.tui.answers import describe_rejection
 from advisor.tui.screens.dialogs import CANCEL_BINDING, Dialog
-from advisor.tui.theme import ERROR, MUTED
+from advisor.tui.theme import ERROR, MUTED, WARNING
 from advisor.tui.widgets.form import ChoiceField, FormRow, TextField
 
 _NOTES: Final = {
     "arn": "The role's ARN with its path, as `aws iam get-role --role-name NAME` prints it.",
     "permissions": "Edit cannot change RBAC. View cannot read Secrets.",
     "namespaces": "Separate namespaces with commas, or leave this empty for the whole cluster.",
+}
+_DEFAULT_NOTES: Final = {
+    Permissions.ADMIN: "The default is admin, because there is no admin yet.",
+    Permissions.VIEW: "The default is view, because there is already an admin.",
 }
 
 
@@ -36,6 +41,7 @@ class RoleForm(Dialog[None]):
     RoleForm FormRow:focus-within .form-label { color: $text-primary; text-style: bold; }
     RoleForm ChoiceField { layout: horizontal; width: auto; background: transparent; }
     RoleForm ChoiceField > RadioButton { width: auto; margin: 0 1 0 0; }
+    RoleForm .default-note { padding-left: 12; }
     RoleForm .dialog-note { min-height: 3; margin: 1 0 0 0; }
     """
     BINDINGS: ClassVar[list[BindingType]] = [
@@ -55,6 +61,7 @@ class RoleForm(Dialog[None]):
         keys = {"Enter": "apply", "↑↓": "move", "←→": "choose", "Esc": "cancel"}
         super().__init__("Edit the role" if role else "Add a role", keys=keys)
         self._apply = apply
+        self._default_note = "" if role else _DEFAULT_NOTES[permissions]
         arn = quote_role_arn(role.arn) if role else ""
         scope = ", ".join(role.namespaces) if role else ""
         self._arn = TextField("arn", parse_role_arn, arn, "arn:aws:iam::111122223333:role/NAME")
@@ -67,6 +74,8 @@ class RoleForm(Dialog[None]):
         """Create the rows."""
         yield FormRow("ARN", "", self._arn)
         yield FormRow("Access", "", self._permissions)
+        if self._default_note:
+            yield Static(Content.styled(self._default_note, WARNING), classes="default-note")
         yield FormRow("Namespaces", "", self._namespaces)
 
     def on_descendant_focus(self, event: events.DescendantFocus) -> None:
