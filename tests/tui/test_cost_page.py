@@ -4,6 +4,7 @@ import re
 from decimal import Decimal
 
 import pytest
+from textual.content import Content
 
 from advisor import presets
 from advisor.inputs import InputKind, LoadedDesign
@@ -11,7 +12,7 @@ from advisor.model import paths
 from advisor.tui.picture import build_picture
 from advisor.tui.picture.layout import format_cost
 from advisor.tui.widgets.architecture import describe_for_pane
-from advisor.tui.widgets.cost_rows import iter_cost_rows
+from advisor.tui.widgets.cost_rows import iter_cost_rows, render_line_item
 from advisor.tui.widgets.question_pane import QuestionPane
 from tools.wizard_screen import wait_until_idle
 
@@ -26,10 +27,27 @@ def test_the_line_items_add_up_to_the_figures_of_the_picture(judge, preset):
         elif figure != "unpriced":
             sections[-1][2].append(Decimal(figure.replace(",", "")))
     parts = [row for row in build_picture(describe_for_pane(evaluation)).rows if row.part.cost]
+    parts.sort(key=lambda part: part.usd, reverse=True)
     assert [(label, figure, sum(amounts)) for label, figure, amounts in sections] == [
         (part.label, format_cost([part]).strip(), part.usd) for part in parts
     ]
     assert sum(sum(amounts) for *_, amounts in sections) == evaluation.bill.total
+
+
+@pytest.mark.parametrize("width", [43, 54, 94])
+def test_a_line_item_keeps_its_name_amount_and_formula(judge, width):
+    for row in iter_cost_rows(judge(presets.load("ha-kops"))):
+        if row.id:
+            text = render_line_item(row, Content("  "), width).plain
+            words = f"{row.label.plain} {row.value.plain} {row.note}".split()
+            assert sorted(text.split()) == sorted(words)
+            assert max(map(len, text.splitlines())) == width
+
+
+def test_the_largest_line_item_comes_first(judge):
+    rows = [row for row in iter_cost_rows(judge(presets.load("ha-kops"))) if row.id]
+    amounts = [Decimal(row.value.plain.replace(",", "")) for row in rows]
+    assert amounts[0] == max(amounts)
 
 
 @pytest.mark.slow

@@ -33,10 +33,11 @@ from advisor.tui.messages import JumpWanted
 from advisor.tui.picture import build_picture
 from advisor.tui.picture.layout import format_cost
 from advisor.tui.picture.rows import Row
-from advisor.tui.summary import misses_budget_at_high_spot_prices
-from advisor.tui.theme import MUTED, WARNING
+from advisor.tui.summary import align_right, misses_budget_at_high_spot_prices
+from advisor.tui.theme import CURSOR, MUTED, WARNING
 from advisor.tui.widgets.architecture import describe_for_pane
 from advisor.tui.widgets.row_page import PageRow, RowPage, build_heading
+from advisor.tui.wrapping import wrap_text
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
@@ -46,22 +47,24 @@ Jump = Callable[[str], None]
 """Opens the question for a field."""
 
 _MAX_LARGEST: Final = 3
+_MAX_LINES: Final = 8
+_INDENT: Final = 4
 _BAR_CELLS: Final = 20
 """The bar length for a part that makes up 100% of the cost."""
 
 
 class CostView(RowPage):
-    """The parts in the picture's order and with its figures. Enter opens a line item's question."""
+    """The picture's parts with its figures, largest first. Enter opens a line item's question."""
 
     SCOPED_CSS = False
     DEFAULT_CSS = """
-    #bill .page-rows { width: 52%; }
+    #bill .page-rows { width: 50%; }
     #bill .page-results #requirements { display: none; }
     .-high #bill .page-about { height: 11; }
     /* The picture repeats the figures, so the names of the line items get its room. */
-    .-narrow #bill .page-rows { width: 62%; }
-    .-narrow #bill .page-results { display: none; }
-    .-narrow #bill .page-about { height: 100%; }
+    .-narrow #bill .page-rows, .-wide #bill .page-rows { width: 62%; }
+    .-narrow #bill .page-results, .-wide #bill .page-results { display: none; }
+    .-narrow #bill .page-about, .-wide #bill .page-about { height: 100%; }
     """
 
     def __init__(self, evaluation: Evaluation, opening: WizardContext) -> None:
@@ -77,12 +80,12 @@ class CostView(RowPage):
 
     def _iter_total_rows(self, evaluation: Evaluation) -> Iterator[PageRow]:
         bill, opening = evaluation.bill, self._opening
-        caveats = [f"{len(bill.unpriced)} unpriced"] * bool(bill.unpriced)
+        caveats = [f"{len(bill.unpriced)} unpriced"] if bill.unpriced else []
         notes = [f"{capitalize_first(describe_price_basis(bill))}.", *describe_total(bill)]
         if misses_budget_at_high_spot_prices(evaluation):
             notes.append("The budget is met at typical Spot prices, but not at high ones.")
         notes += _iter_old_price_notes(evaluation)
-        if largest := sorted(_list_parts(evaluation), key=lambda part: -part.usd)[:_MAX_LARGEST]:
+        if largest := _list_parts(evaluation)[:_MAX_LARGEST]:
             shares = (f"{part.label} {part.usd / (bill.total or 1):.0%}" for part in largest)
             notes.append(f"Largest parts: {', '.join(shares)}.")
         yield PageRow(
@@ -103,8 +106,28 @@ class CostView(RowPage):
                 action=("change the node count", partial(self._jump, "nodes.pools[0].desired")),
             )
 
+    def _render_row(self, position: int) -> Content:
+        """Wrap a line item's name and formula. Other pages cut the name and drop the note."""
+        row = self.rows[position]
+        if not row.note:
+            return super()._render_row(position)
+        width = max(20, self._list.scrollable_content_region.width - 1)
+        marker = f"{CURSOR} " if position == self._cursor else "  "
+        return render_line_item(row, Content.styled(marker, "bold $text-primary"), width)
+
     def _jump(self, path: str) -> None:
         self.post_message(JumpWanted(path))
+
+
+def render_line_item(row: PageRow, marker: Content, width: int) -> Content:
+    """Render the name, the amount and the formula, which goes below if the line is too short."""
+    name, formula = marker + row.label, Content.styled(row.note, MUTED)
+    room = width - row.value.cell_length - 1
+    if name.cell_length + 2 + formula.cell_length <= room:
+        return align_right(name, formula + " " + row.value, width)
+    first, *rest = wrap_text(name, room, _MAX_LINES, indent=_INDENT)
+    rest += wrap_text(formula.pad_left(_INDENT), width, _MAX_LINES, indent=_INDENT)
+    return Content("\n").join([align_right(first, row.value, width), *rest])
 
 
 def _iter_old_price_notes(evaluation: Evaluation) -> Iterator[str]:
@@ -119,7 +142,7 @@ def _iter_old_price_notes(evaluation: Evaluation) -> Iterator[str]:
 
 
 def _list_parts(evaluation: Evaluation) -> Sequence[Row]:
-    return build_picture(describe_for_pane(evaluation)).rows
+    return sorted(build_picture(describe_for_pane(evaluation)).rows, key=lambda part: -part.usd)
 
 
 def iter_cost_rows(evaluation: Evaluation, jump: Jump | None = None) -> Iterator[PageRow]:
@@ -152,6 +175,7 @@ def _iter_line_rows(
     part: str, lines: Sequence[Line], today: date, jump: Jump | None
 ) -> Iterator[PageRow]:
     groups = group_lines_across_zones(lines, CostGrouping.COMPONENT)
+    groups = sorted(groups, key=lambda group: -(group[0].amount or 0) * len(group))
     uses = Counter(group[0].description for group in groups)
     for position, group in enumerate(groups):
         line, path = group[0], find_cost_driver_field(group[0])
