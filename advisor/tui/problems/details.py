@@ -173,7 +173,7 @@ def _iter_instructions(row: ProblemRow, problem: Problem) -> Iterator[Content]:
         if finding.why not in " ".join(describe_causes(problem)):
             yield _render_section("Why it matters", finding.why)
     if row.action is RowAction.QUESTION:
-        yield Content.styled(f'Enter opens the question "{row.question}".', MUTED)
+        yield Content.styled(f'The question "{row.question}" decides this.', MUTED)
     is_said = row.action is RowAction.QUESTION and problem.no_fix_reason == NEEDS_MANUAL_DECISION
     if problem.no_fix_reason and not is_said:
         yield Content.styled(f"No automatic fix: {problem.no_fix_reason}.", MUTED)

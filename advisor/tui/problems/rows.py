@@ -89,7 +89,7 @@ def build_problem_rows(
             f"waiver:{rule}",
             (WAIVED, MUTED),
             f"The waiver of {printable(rule)} matches no finding",
-            "Press x to remove it",
+            "Remove the waiver",
             waiver_rule=rule,
         )
         for rule in findings.idle_waivers

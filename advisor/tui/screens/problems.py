@@ -45,7 +45,7 @@ from advisor.tui.problems.rows import (
     mark_pending_fix,
 )
 from advisor.tui.screens.decide import Row
-from advisor.tui.theme import MUTED, WARNING, render_key_hints
+from advisor.tui.theme import MUTED, WARNING
 from advisor.tui.timers import call_after
 from advisor.tui.widgets.borders import set_border_title
 from advisor.tui.widgets.preview_picture import PreviewPicture
@@ -72,7 +72,7 @@ class ProblemsView(Vertical):
     BLANK = True
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("enter", "select", "Fix", show=False, id="problem.fix"),
-        Binding("right", "question", "Open the question", show=False, id="problem.question"),
+        Binding("right", "question", "Open the question", id="problem.question"),
         Binding("x", "waive", "Waive", id="finding.waive"),
         Binding("z", "screen.fail_zone", "Fail an AZ", id="question.fail_zone"),
         Binding("a", "screen.scenarios", "All scenarios", id="design.scenarios"),
@@ -97,8 +97,8 @@ class ProblemsView(Vertical):
         self._timer: Handle | None = None
         self._is_unfolded = False
         self._wanted_rule = self._previewed_row = ""
-        self._shown_keys = "", False
-        """What the footer says of Enter, and whether it offers a waiver."""
+        self._shown_keys = "", False, False
+        """What the footer says of Enter, and whether it offers a waiver and the question."""
 
     def compose(self) -> ComposeResult:
         """Create the list, the requirements, the picture and the pane with the change."""
@@ -245,8 +245,7 @@ class ProblemsView(Vertical):
         fix = row.problem.fix if row.problem and row.action in _EDITS else None
         self._draw_picture(row, fix)
         self._draw_change(row, fix)
-        self.list.border_subtitle = _render_row_keys(row)
-        if (keys := (self.enter_label, bool(row.waiver_rule))) != self._shown_keys:
+        if (keys := (self.enter_label, bool(row.waiver_rule), bool(row.path))) != self._shown_keys:
             self._shown_keys = keys
             self.refresh_bindings()
         if fix and self._work.original.files and row.id not in self._checked:
@@ -328,8 +327,13 @@ class ProblemsView(Vertical):
     # --- keys ------------------------------------------------------------------------------------
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
-        """Offer a waiver only for a row with a finding."""
-        return action != "waive" or bool((row := self.list.current) and row.waiver_rule)
+        """Offer a waiver only for a row with a finding, and a question only if there is one."""
+        row = self.list.current
+        if action == "waive":
+            return bool(row and row.waiver_rule)
+        if action == "question":
+            return bool(row and row.path)
+        return True
 
     def on_problem_list_selected(self, event: ProblemList.Selected) -> None:
         """Treat a second click as Enter."""
@@ -466,12 +470,3 @@ def _find_new_error(before: Evaluation, after: Evaluation) -> str:
 
 def _stop_if_cancelled(*_progress: object) -> None:
     BackgroundSearch.stop_if_cancelled()
-
-
-def _render_row_keys(row: ProblemRow) -> Content:
-    keys = []
-    if row.path and row.action is not RowAction.QUESTION:
-        keys.append(("→", "choose it yourself"))
-    if row.problem and row.action is not RowAction.EXPLAIN:
-        keys.append(("?", "background"))
-    return render_key_hints(keys)
