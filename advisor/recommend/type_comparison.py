@@ -132,7 +132,7 @@ def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog)
         return Drawback("Little memory", sentence)
     nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
     sentence = (
-        "It has little memory, so it is sized for a third more than the pods request. "
+        "It has little memory per vCPU, and the nodes must hold 133% of the estimated memory. "
         f"That takes {nodes} instead of {other.pool.desired:,}."
     )
     return Drawback("Needs more nodes", sentence)

@@ -10,6 +10,7 @@ from advisor.actions.problems import Problem, ProblemFix
 from advisor.decisions.field_titles import generalize_path, name_field
 from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
+from advisor.plan.node_groups import place_desired_nodes
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import capitalize_first, lowercase_first
 from advisor.report.search.savings import name_leading_scenario, summarize_risk
@@ -50,7 +51,23 @@ def name_problem(problem: Problem) -> str:
     if problem.outages:
         return _name_outage(problem.outages[0])
     assert problem.saving is not None, "every problem has a source"
-    return _format_arrows(printable(problem.saving.candidate.title, _MAX_TEXT_LENGTH))
+    title = _name_partial_spot(problem) or problem.saving.candidate.title
+    return _format_arrows(printable(title, _MAX_TEXT_LENGTH))
+
+
+def _name_partial_spot(problem: Problem) -> str:
+    """Count the Spot nodes of a saving, because a setting of 70% can run 67% of the nodes."""
+    if not (problem.saving and problem.fix and problem.fix.effect.evaluations):
+        return ""
+    candidate, design = problem.saving.candidate, problem.fix.effect.evaluations[1].design
+    pool = next((pool for pool in design.nodes.pools if pool.name == candidate.subject), None)
+    if candidate.kind is not SavingKind.SPOT or pool is None:
+        return ""
+    placed = place_desired_nodes(pool, design)
+    spot, on_demand = sum(each.spot for each in placed), sum(each.on_demand for each in placed)
+    if not spot or not on_demand:
+        return ""
+    return f"{pool.name}: {spot:,} of {spot + on_demand:,} nodes on Spot"
 
 
 def _is_commitment(problem: Problem) -> bool:

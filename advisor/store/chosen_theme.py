@@ -1,6 +1,6 @@
 """The theme that was last chosen in the wizard.
 
-It has a file of its own, so that the wizard never rewrites the user's ``settings.toml``.
+It has a separate file, so that the wizard never rewrites the user's ``settings.toml``.
 """
 
 from __future__ import annotations

@@ -173,7 +173,7 @@ def find_smaller_groups(transition: Transition) -> Iterator[Loss]:
         elif facts := _describe_lost_capacity(group, transition):
             message = f"{old.name} {', and '.join(facts)}"
             confirm = "Requests match real usage."
-            yield Loss(LossKind.CAPACITY, "measure usage", message, confirm, (old.name,))
+            yield Loss(LossKind.CAPACITY, "less capacity", message, confirm, (old.name,))
 
 
 def _describe_lost_capacity(group: GroupChange, transition: Transition) -> list[str]:
@@ -211,7 +211,7 @@ def find_smaller_control_plane(transition: Transition) -> Iterator[Loss]:
         if new.vcpus < old.vcpus or new.memory_gib < old.memory_gib * _SAME_SIZE:
             yield Loss(
                 LossKind.CAPACITY,
-                "measure usage",
+                "less capacity",
                 f"each control plane node has {new.vcpus} vCPUs and {new.memory_gib:g} GiB "
                 f"instead of {old.vcpus} and {old.memory_gib:g}",
                 f"The API servers and etcd use well under {new.memory_gib:g} GiB at peak.",
@@ -222,7 +222,7 @@ def find_smaller_control_plane(transition: Transition) -> Iterator[Loss]:
         is_standard = after.tier == ControlPlaneTier.STANDARD
         yield Loss(
             LossKind.CAPACITY,
-            "measure usage",
+            "less capacity",
             f"the control plane has {'no' if is_standard else 'less'} provisioned API capacity",
             "The etcd database is under 8 GB, and API load has no sudden peaks."
             if is_standard
