@@ -331,7 +331,7 @@ async def test_a_framework_shows_its_private_api_and_keeps_the_answer(wizard, co
         raise new_design.AdvisorError(f"Answer: {answers.needs['network']}.")
 
     monkeypatch.setattr(recommendations, "suggest_designs", suggest)
-    async with wizard(None, short_path=True, **context).run_test(size=(80, 24)) as pilot:
+    async with wizard(None, **context).run_test(size=(80, 24)) as pilot:
         user = User(pilot)
         await user.wait_for("Answer: public.")
         await user.press("down down down down down down space", then="○ Public  ● Private API")

@@ -227,7 +227,9 @@ async def test_a_waiver_without_a_finding_can_go(wizard: Wizard) -> None:
     async with app.run_test(size=USUAL) as pilot:
         await open_problems(pilot)
         await pilot.press("pagedown", "pagedown")
-        assert "▸ ~ The waiver of CP-001 matches no finding" in await wait_until_idle(pilot)
+        screen = await wait_until_idle(pilot)
+        assert "▸ ~ The waiver of CP-001 matches no finding" in screen
+        assert "x Remove the waiver" in screen.splitlines()[-1]
         await pilot.press("x")
         await wait_until_idle(pilot)
         assert not design_of(app).waivers

@@ -22,15 +22,17 @@ async def test_a_long_text_has_a_hint_and_scrolls_before_the_preview(wizard):
         ]
         page.query_one(".page-about").styles.height = 9
         page.show_rows(Content("Rows"), rows, app.work.evaluation)
-        assert "PgDn more" in await wait_until_idle(pilot)
+        screen = await wait_until_idle(pilot)
+        assert "↓ more" in screen
+        assert " More" in screen.splitlines()[-1]
         await pilot.press(*["pagedown"] * 4)
         screen = await wait_until_idle(pilot)
         assert "The last note." in screen
-        assert "PgDn more" not in screen
+        assert "↓ more" not in screen
         await pilot.press(*["pageup"] * 4)
-        assert "PgDn more" in await wait_until_idle(pilot)
+        assert "↓ more" in await wait_until_idle(pilot)
         await pilot.press("down")
-        assert "PgDn more" not in await wait_until_idle(pilot)
+        assert "↓ more" not in await wait_until_idle(pilot)
 
 
 @pytest.mark.slow

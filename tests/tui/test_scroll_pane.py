@@ -6,7 +6,7 @@ from textual.widgets import Static
 from advisor.tui.widgets.scroll_pane import ScrollPane
 from tools.wizard_screen import wait_until_idle
 
-HINT = "PgDn more"
+HINT = "↓ more"
 
 
 async def test_the_hint_is_shown_only_while_text_follows():

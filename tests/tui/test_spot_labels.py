@@ -1,12 +1,15 @@
 """A Spot percentage names its base, and a budget that depends on Spot prices says so."""
 
 from math import ceil, floor
+from types import SimpleNamespace as Stub
 
 import pytest
 
 from advisor import presets
 from advisor.model import paths
+from advisor.report.problems import name_problem
 from advisor.report.summary.comparison_decisions import _describe_node_groups
+from advisor.savings import SavingKind
 from advisor.tui.summary import render_requirements, render_summary_line
 
 
@@ -14,6 +17,27 @@ def test_the_percentage_of_a_node_group_names_its_base():
     changes = {"nodes.pools[0].spot_percent": 70, "nodes.pools[0].on_demand_base": 3}
     design = paths.replace(presets.load("ha-kops"), changes)
     assert "70% Spot in this group above 3 On-Demand" in _describe_node_groups(design)
+
+
+@pytest.mark.parametrize(
+    ("kind", "percent", "title"),
+    [
+        (SavingKind.SPOT, 70, "workers: 6 of 9 nodes on Spot"),
+        (SavingKind.SPOT, 100, "its title"),
+        (SavingKind.GRAVITON, 70, "its title"),
+    ],
+)
+def test_a_saving_counts_the_nodes_that_its_percentage_puts_on_spot(kind, percent, title):
+    changes = {"nodes.pools[0].spot_percent": percent, "nodes.pools[0].desired": 9}
+    after = Stub(design=paths.replace(presets.load("ha-kops"), changes))
+    problem = Stub(
+        fix=Stub(title="", effect=Stub(evaluations=(None, after))),
+        saving=Stub(candidate=Stub(kind=kind, subject="workers", title="its title")),
+        failure=None,
+        findings=(),
+        outages=(),
+    )
+    assert name_problem(problem) == title
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from textual.widgets import Static
 
 from advisor import decisions
 from advisor.actions.own_answers import omit_answered_savings
-from advisor.actions.problems import Problem, ProblemFix, iter_problem_lists
+from advisor.actions.problems import Problem, ProblemFix, ProblemKind, iter_problem_lists
 from advisor.errors import AdvisorError
 from advisor.recommend import list_new_findings
 from advisor.rules import Severity
@@ -72,7 +72,7 @@ class ProblemsView(Vertical):
     BLANK = True
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("enter", "select", "Fix", show=False, id="problem.fix"),
-        Binding("right", "question", "Open the question", id="problem.question"),
+        Binding("right", "question", "Open the question", show=False, id="problem.question"),
         Binding("x", "waive", "Waive", id="finding.waive"),
         Binding("z", "screen.fail_zone", "Fail an AZ", id="question.fail_zone"),
         Binding("a", "screen.scenarios", "All scenarios", id="design.scenarios"),
@@ -97,8 +97,8 @@ class ProblemsView(Vertical):
         self._timer: Handle | None = None
         self._is_unfolded = False
         self._wanted_rule = self._previewed_row = ""
-        self._shown_keys = "", False, False
-        """What the footer says of Enter, and whether it offers a waiver and the question."""
+        self._shown_keys: tuple[str, bool, dict[str, str]] = "", False, {}
+        """What the footer says of Enter and the other keys, and whether it offers a waiver."""
 
     def compose(self) -> ComposeResult:
         """Create the list, the requirements, the picture and the pane with the change."""
@@ -120,6 +120,18 @@ class ProblemsView(Vertical):
     def enter_label(self) -> str:
         """What Enter does on the highlighted row."""
         return row.action.value if (row := self.list.current) else ""
+
+    @property
+    def action_labels(self) -> dict[str, str]:
+        """The keys that the footer shows, or names otherwise, for the highlighted row."""
+        labels = {}
+        if (row := self.list.current) and row.path and row.action is not RowAction.QUESTION:
+            labels["question"] = "Question"
+        if row and row.waiver_rule and (not row.problem or row.problem.kind is ProblemKind.WAIVED):
+            labels["waive"] = "Remove the waiver"
+        if self._change.display and self._change.has_more:
+            labels["page(1)"] = "More"
+        return labels
 
     # --- finding the problems --------------------------------------------------------------------
 
@@ -245,7 +257,8 @@ class ProblemsView(Vertical):
         fix = row.problem.fix if row.problem and row.action in _EDITS else None
         self._draw_picture(row, fix)
         self._draw_change(row, fix)
-        if (keys := (self.enter_label, bool(row.waiver_rule), bool(row.path))) != self._shown_keys:
+        keys = self.enter_label, bool(row.waiver_rule), self.action_labels
+        if keys != self._shown_keys:
             self._shown_keys = keys
             self.refresh_bindings()
         if fix and self._work.original.files and row.id not in self._checked:
@@ -327,13 +340,8 @@ class ProblemsView(Vertical):
     # --- keys ------------------------------------------------------------------------------------
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
-        """Offer a waiver only for a row with a finding, and a question only if there is one."""
-        row = self.list.current
-        if action == "waive":
-            return bool(row and row.waiver_rule)
-        if action == "question":
-            return bool(row and row.path)
-        return True
+        """Offer a waiver only for a row with a finding."""
+        return action != "waive" or bool((row := self.list.current) and row.waiver_rule)
 
     def on_problem_list_selected(self, event: ProblemList.Selected) -> None:
         """Treat a second click as Enter."""

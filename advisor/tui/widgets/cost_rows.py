@@ -71,6 +71,11 @@ class CostView(RowPage):
         super().__init__("bill", evaluation)
         self._opening = opening
 
+    @property
+    def action_labels(self) -> dict[str, str]:
+        """The key that the footer shows while the text about the row continues."""
+        return {"read(1)": "More"} if self._about.has_more else {}
+
     def show(self, evaluation: Evaluation) -> None:
         """List the cost of ``evaluation``."""
         rows = [*self._iter_total_rows(evaluation), *iter_cost_rows(evaluation, self._jump)]

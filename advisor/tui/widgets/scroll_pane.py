@@ -3,9 +3,6 @@
 from __future__ import annotations
 
 from textual.containers import VerticalScroll
-from textual.content import Content
-
-from advisor.tui.widgets.borders import set_border_subtitle
 
 
 class ScrollPane(VerticalScroll, can_focus=False):
@@ -26,4 +23,6 @@ class ScrollPane(VerticalScroll, can_focus=False):
         return self.scroll_y < self.max_scroll_y
 
     def _draw_hint(self) -> None:
-        set_border_subtitle(self, Content("PgDn more" if self.has_more else ""))
+        if self.has_more != bool(self.border_subtitle):
+            self.border_subtitle = "↓ more" if self.has_more else ""
+            self.refresh_bindings()  # the footer names the key while there is more to read
