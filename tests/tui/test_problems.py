@@ -306,7 +306,7 @@ async def test_a_question_returns_to_the_list_and_home_moves_the_cursor(wizard: 
         await pilot.press("end")
         assert "▸ ? 1 rule was not checked" in await wait_until_idle(pilot)
         await pilot.press("home", "right")
-        assert "Esc back to Problems" in await wait_until_idle(pilot)
+        assert "Esc Back" in await wait_until_idle(pilot)
         await pilot.press("escape")
         assert "▸ ✖ No backup of etcd" in await wait_until_idle(pilot)
         await pilot.press("right", "home", "enter")
@@ -351,7 +351,7 @@ async def test_the_cursor_goes_to_an_error_that_an_edit_causes(wizard: Wizard) -
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("lines", "asks"), [(7, False), (8, True)])
+@pytest.mark.parametrize(("lines", "asks"), [(8, False), (9, True)])
 async def test_a_warning_that_does_not_fit_is_confirmed(wizard, monkeypatch, lines, asks) -> None:
     checked = CheckedFix(notes=("Nodes are replaced.",) * lines)
     monkeypatch.setattr("advisor.tui.screens.problems.check_fix_in_file", lambda *_: checked)
