@@ -95,6 +95,8 @@ def choose_save_target(
 
     A preset or another tool's file gets an unused name.
     """
+    if source.kind is InputKind.SAVED and source.saved is not None:
+        start = source.saved.name  # ``start`` may be short for a proposal
     if name is not None:
         validate_design_name(name)
         if name in presets.names():

@@ -165,10 +165,17 @@ def save_proposals(
     result: ProposalResult, prefix: str, store: DesignStore
 ) -> Iterator[SavedDesignFile]:
     """Save each design under each of its titles, such as ``PREFIX-cheapest``."""
-    lean = {LEAN: result.lean} if result.lean else {}
-    for title, design in (result.designs | lean).items():
-        name = name_saved_proposal(prefix, title)
+    for name, design in name_proposals(result, prefix).items():
         yield store.save(name, paths.replace(design, {"name": name}))
+
+
+def name_proposals(result: ProposalResult, prefix: str) -> dict[str, Design]:
+    """Return the designs to save by name, starting with the recommended one."""
+    designs = result.designs
+    if result.lean:
+        designs[LEAN] = result.lean
+    titles = sorted(designs, key=lambda title: title != RECOMMENDED)
+    return {name_saved_proposal(prefix, title): designs[title] for title in titles}
 
 
 def name_saved_proposal(prefix: str, title: str) -> str:

@@ -153,11 +153,16 @@ def delete(design: str) -> None:
 @format_option
 def history(design: str, output_format: str) -> None:
     """List the earlier versions of a saved design, newest first."""
-    from advisor.inputs import classify_reference
+    from advisor.inputs import classify_reference, resolve
+    from advisor.inputs.resolver import find_abbreviated_proposal
     from advisor.store.designs import DesignStore
 
     store = DesignStore()
-    versions = store.versions(design)
+    versions = store.versions(design)  # a deleted design of this name has some
+    if not versions and find_abbreviated_proposal(design, store):
+        proposal = resolve(design, store=store)
+        report_input(proposal)
+        versions = store.versions(proposal.reference)
     if not versions:
         classify_reference(design, store)  # raises if the design does not exist
         print_status("This design has no earlier versions.")
@@ -182,6 +187,7 @@ def history(design: str, output_format: str) -> None:
 def restore(design: str, number: int | None) -> None:
     """Restore an earlier version or a deleted design. The current version stays in the history."""
     from advisor.inputs import classify_reference
+    from advisor.inputs.resolver import find_abbreviated_proposal
     from advisor.store.designs import DesignStore
 
     store = DesignStore()
@@ -189,6 +195,8 @@ def restore(design: str, number: int | None) -> None:
         saved = store.restore(design, number)
     except NotFoundError:
         if not store.versions(design):
+            if find_abbreviated_proposal(design, store):
+                raise store.create_not_found_error(design) from None
             classify_reference(design, store)  # raises if the design does not exist
         raise
     print_status(f"Restored to {saved.path}.")

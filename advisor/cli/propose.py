@@ -50,7 +50,8 @@ from advisor.report.layout.details import append_details
     "save",
     cls=OptionWithHiddenAliases,
     metavar="NAME",
-    help="Save the proposals as NAME-recommended, NAME-cheapest, NAME-safest and so on.",
+    help="Save the proposals as NAME-recommended, NAME-cheapest, NAME-safest and so on. "
+    "Other commands then read NAME as NAME-recommended, if nothing else has that name.",
 )
 @no_defaults_option
 @vpc_options
@@ -79,15 +80,16 @@ def propose(
 
     --load accepts the output of `kubectl get pods,pvc -A -o json` and manifests such as the output
     of `helm template`. Use - for stdin.
+
+    The options state your needs. To choose an answer yourself, such as the CNI or the number of
+    AZs, save the proposals with --name and then use `ask --answer`, as in the last example.
     """
-    from advisor.actions.propose import save_proposals
     from advisor.actions.requirements import list_needs_that_manifests_replace
     from advisor.report.search.progress import make_progress_reporter
     from advisor.report.search.proposals import format_proposal_details, proposals_data
     from advisor.report.search.workload import describe_applications, workload_data
     from advisor.report.summary.proposals import summarize_proposals
     from advisor.report.wording.open_needs import open_needs_data
-    from advisor.store.designs import DesignStore
 
     if files and (stated := list_needs_that_manifests_replace(needs)):
         flags = " or ".join(need.flag for need in stated)
@@ -121,8 +123,19 @@ def propose(
         )
         print_report(append_details(summary, details if verbose else (), screen))
     if save is not None:
-        # All are saved before the first is named, because a closed pipe ends the command.
-        for saved in list(save_proposals(result, save, DesignStore())):
-            print_status(f"Saved {saved.path}.")
-            report_displaced_design(saved)
+        _save(result, save)
     return ExitCode.OK if result.proposals.fitting else ExitCode.FINDINGS
+
+
+def _save(result: api.ProposalResult, prefix: str) -> None:
+    from advisor.actions.propose import save_proposals
+    from advisor.inputs.resolver import find_abbreviated_proposal
+    from advisor.store.designs import DesignStore
+
+    store = DesignStore()
+    # All are saved before the first is named, because a closed pipe ends the command.
+    for saved in list(save_proposals(result, prefix, store)):
+        print_status(f"Saved {saved.path}.")
+        report_displaced_design(saved)
+    if result.recommended and (proposal := find_abbreviated_proposal(prefix, store)):
+        print_status(f"The name {prefix} now stands for {proposal}.")

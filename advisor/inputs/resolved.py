@@ -71,7 +71,7 @@ class ResolvedInput:
 
     kind: InputKind
     reference: str
-    """What the user typed."""
+    """What the user typed, or the full name of the proposal that it stands for."""
     name: str
     """What messages call the input."""
     files: tuple[InputFile, ...]

@@ -38,7 +38,8 @@ def resolve(
     """Read the files that ``reference`` stands for.
 
     A bare name is tried as a file, a saved design in ``store``, a folder with cluster files and a
-    preset, in that order. If it matches more than one, the result has a warning.
+    preset, in that order. If it matches more than one, the result has a warning. If it matches
+    none, it stands for the saved design ``NAME-recommended``, which becomes the result's reference.
 
     ``one_cluster`` is for a command that takes one cluster per argument. ``options.cluster`` must
     then match only one, and a folder is narrowed as ``advisor.inputs.folders`` describes.
@@ -48,8 +49,15 @@ def resolve(
         AdvisorError: the input is unreadable or outside ``options.root``, or ``for_writing`` is
             set and the name is both a path and a saved design.
     """
-    kind = classify_reference(reference, store, options)
-    warnings = _check_ambiguity(reference, kind, store, options, for_writing=for_writing)
+    if proposal := find_abbreviated_proposal(reference, store, options):
+        kind, warnings = (
+            InputKind.SAVED,
+            [f'Using the saved design "{proposal}" for "{reference}".'],
+        )
+        reference = proposal
+    else:
+        kind = classify_reference(reference, store, options)
+        warnings = _check_ambiguity(reference, kind, store, options, for_writing=for_writing)
     if kind is InputKind.PRESET:
         file = InputFile(reference, presets.text(reference).encode(), Role.DESIGN)
         resolved = ResolvedInput(kind, reference, reference, (file,))
@@ -149,6 +157,29 @@ def classify_reference(
     Raises:
         NotFoundError: nothing has that name. The hint suggests similar names.
     """
+    if kind := _find_kind(reference, store, options):
+        return kind
+    if store is not None and store.find_recommended_proposal(reference):
+        return InputKind.SAVED
+    kinds = "file, saved design or preset" if options.allow_paths else "saved design or preset"
+    raise NotFoundError(
+        f'Cannot find a {kinds} named "{printable(reference)}".',
+        hint=_suggest_similar_names(reference, store),
+    )
+
+
+def find_abbreviated_proposal(
+    reference: str, store: DesignStore | None, options: InputOptions = _DEFAULTS
+) -> str | None:
+    """Return the recommended proposal that ``reference`` stands for, if nothing has that name."""
+    proposal = store.find_recommended_proposal(reference) if store is not None else None
+    return proposal if proposal and _find_kind(reference, store, options) is None else None
+
+
+def _find_kind(
+    reference: str, store: DesignStore | None, options: InputOptions
+) -> InputKind | None:
+    """Return the kind of input that has exactly this name."""
     if reference == STDIN or is_spelled_as_path(reference):
         if not options.allow_paths:
             raise NotFoundError(
@@ -167,11 +198,7 @@ def classify_reference(
         return InputKind.FILE if _is_cluster_folder(reference, options) else InputKind.PRESET
     if may_be_path and access.is_folder(path):
         return InputKind.FILE
-    kinds = "file, saved design or preset" if options.allow_paths else "saved design or preset"
-    raise NotFoundError(
-        f'Cannot find a {kinds} named "{printable(reference)}".',
-        hint=_suggest_similar_names(reference, store),
-    )
+    return None
 
 
 def _is_folder(reference: str, options: InputOptions) -> bool:

@@ -18,7 +18,7 @@ from itertools import chain, count
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple, NoReturn
 
-from advisor.errors import AdvisorError, NotFoundError, StorageError
+from advisor.errors import AdvisorError, NotFoundError, StorageError, did_you_mean
 from advisor.model.text import MAX_BYTES, MAX_FOREIGN_BYTES
 from advisor.store.edit_journal import EditJournal, InterruptedEdit, JournalEntry
 from advisor.store.files import (
@@ -145,6 +145,11 @@ class DesignStore:
         except OSError as error:
             raise create_storage_error(error, self._designs, "read") from None
         return sorted(name for name in found if is_valid_design_name(name))
+
+    def find_recommended_proposal(self, name: str) -> str | None:
+        """Return the name of the design that ``propose --name NAME`` recommended, if it exists."""
+        proposal = f"{name}-recommended"
+        return proposal if proposal in self.names() else None
 
     def entries(self, *, reads: bool = True) -> list[DesignListEntry]:
         """Return all saved designs by name. An unreadable file is listed with its error.
@@ -512,22 +517,18 @@ class DesignStore:
         except NotFoundError:
             if target.key != target.name:
                 raise
-        from advisor.errors import did_you_mean
+        raise self.create_not_found_error(target.name)
 
-        deleted = target.name in self.list_deleted_names()
-        raise NotFoundError(
-            f"There is no saved design named {target.name}.",
-            hint=(
-                f"The design was deleted. To restore it, run: k8s-advisor designs restore "
-                f"{target.name}"
-            )
-            if deleted
-            else did_you_mean(
-                target.name,
-                self.names(),
-                otherwise="To list saved designs, run: k8s-advisor designs list",
-            ),
-        )
+    def create_not_found_error(self, name: str) -> NotFoundError:
+        """Return the error for a name that no saved design has, with the likely remedy."""
+        if name in self.list_deleted_names():
+            hint = f"The design was deleted. To restore it, run: k8s-advisor designs restore {name}"
+        elif proposal := self.find_recommended_proposal(name):
+            hint = f"Use the full name of the proposal, such as {proposal}."
+        else:
+            listing = "To list saved designs, run: k8s-advisor designs list"
+            hint = did_you_mean(name, self.names(), otherwise=listing)
+        return NotFoundError(f"There is no saved design named {name}.", hint=hint)
 
     def _load_list_entry(self, path: Path, *, reads: bool) -> DesignListEntry:
         modified = datetime.fromtimestamp(0, UTC)

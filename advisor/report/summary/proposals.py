@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from advisor.actions.propose import ProposalResult, name_saved_proposal
+from advisor.actions.propose import ProposalResult, name_proposals
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.vocabulary import Purchase, ScenarioId
 from advisor.recommend.budget_offers import Offer, Wish
 from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.proposals import DesignRequirements, Proposal, Proposals
-from advisor.recommend.titles import LEAN, RECOMMENDED
+from advisor.recommend.titles import LEAN
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
@@ -71,7 +71,7 @@ def summarize_proposals(result: ProposalResult, screen: Screen, *, name: str | N
         *(list_manifest_changes(requirements, found) if found.fitting else ()),
     ]
     if found.fitting:
-        action = _describe_saving(titled, name)
+        action = _describe_saving(result, titled, name)
     else:
         action = _describe_offer_options(found)
     notes: tuple[str | Cell, ...] = (
@@ -168,19 +168,23 @@ def _describe_difference(baseline: Proposal, proposal: Proposal) -> Cell:
     return Cell(join_sentences(f"{lead}.", *scenarios) if scenarios else lead)
 
 
-def _describe_saving(titled: Sequence[tuple[str, Proposal]], name: str | None) -> str:
-    """Say which file holds which row, because the files are named by category."""
-    if name is None:
+def _describe_saving(
+    result: ProposalResult, titled: Sequence[tuple[str, Proposal]], prefix: str | None
+) -> str:
+    """Say which files hold which row, because the files are named by category."""
+    if prefix is None:
         return "To save the designs, add --name NAME."
-    saved, hints = [], []
+    unlisted = name_proposals(result, prefix)
+    rows, hints = [], []
     for number, (_, proposal) in enumerate(titled, 1):
         design = proposal.design
-        if proposal.titles:
-            title = RECOMMENDED if proposal.reason else proposal.titles[0]
-            saved.append(f"{number} as {name_saved_proposal(name, title)}")
+        if names := [name for name, saved in unlisted.items() if saved == design]:
+            rows.append(f"{number} as {join_words(names)}")
+            unlisted = {name: saved for name, saved in unlisted.items() if name not in names}
         elif not design.control_plane.managed and not describe_excess(proposal.evaluation):
             hints.append(f"To save {number}, add --tool {design.provisioner.tool}.")
-    return join_sentences(f"Saving {join_words(saved)}.", *hints)
+    others = f"Also saving {join_words(list(unlisted))}, which -v shows." if unlisted else ""
+    return join_sentences(f"Saving {'; '.join(rows)}.", others, *hints)
 
 
 def _describe_assumptions(requirements: DesignRequirements, found: Proposals) -> str:
