@@ -64,11 +64,22 @@ class RuleError(AdvisorError):
     """A rule file has an invalid format, condition, example or fix."""
 
 
-def find_similar_names(name: str, known: Iterable[str], *, limit: int = 3) -> list[str]:
+def find_similar_names(
+    name: str, known: Iterable[str], *, limit: int = 3, cutoff: float = 0.6
+) -> list[str]:
     """Return up to ``limit`` known names that resemble ``name``, closest first."""
     import difflib  # needed only for error messages
 
-    return difflib.get_close_matches(name.strip().lower(), list(known), n=limit, cutoff=0.6)
+    return difflib.get_close_matches(name.strip().lower(), list(known), n=limit, cutoff=cutoff)
+
+
+def find_misspelled_name(name: str, known: Iterable[str]) -> str | None:
+    """Return the known name that ``name`` is a slip for, and not merely similar to.
+
+    One letter turns a short word into another, such as nlb into alb, so those have none.
+    """
+    similar = find_similar_names(name, known, limit=1, cutoff=0.8) if len(name) > 3 else []
+    return similar[0] if similar else None
 
 
 def did_you_mean(name: str, known: Iterable[str], *, otherwise: str) -> str:

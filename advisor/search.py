@@ -52,6 +52,8 @@ class SearchEntry(Generic[T]):
     body: str = ""
     weight: float = 1.0
     """Scales the score, to rank some kinds of item above others."""
+    names: tuple[str, ...] = ()
+    """Queries that name this very item, and put it first if they match it."""
 
 
 class SearchIndex(Generic[T]):
@@ -84,7 +86,12 @@ class SearchIndex(Generic[T]):
             for position, entry in enumerate(self._entries)
             if matched[position] >= required
         }
-        ranked = sorted(totals, key=lambda position: -totals[position])
+        named = {
+            position
+            for position in totals
+            if words in map(_stem_words, self._entries[position].names)
+        }
+        ranked = sorted(totals, key=lambda position: (position not in named, -totals[position]))
         return [self._entries[position].item for position in ranked]
 
     def _split_unknown_identifier(self, word: re.Match[str]) -> str:

@@ -15,6 +15,7 @@ from advisor.decisions import (
 )
 from advisor.decisions.figures import fill_prices
 from advisor.decisions.options import describe_on_all_platforms
+from advisor.decisions.synonyms import QUESTION_SYNONYMS
 from advisor.model.base import PATTERN_DESCRIPTIONS
 from advisor.model.markdown import (
     escape_markdown,
@@ -72,7 +73,8 @@ def render_decision_reference(rules: Sequence[Rule]) -> str:
     introduction = (
         f"The wizard and `k8s-advisor ask` present {len(decisions)} questions in {len(STEPS)} "
         f"steps. Each question sets one field in the design file. {one_way} decisions are "
-        f"irreversible: some or all changes need a new cluster. Pass a question's ID to "
+        f"irreversible: some or all changes need a new cluster. Pass a question's ID, title or "
+        f"other name to "
         f"[`ask --answer`](ask.md). Prices are those of {_PRICE_REGION}."
     )
     parts = [
@@ -96,6 +98,8 @@ def _find_rules_for_decision(decision: Decision, rules: Iterable[Rule]) -> list[
 def _render_decision(decision: Decision, rules: Sequence[str]) -> Iterator[str]:
     yield f'<a id="{decision.id}"></a>\n### {escape_markdown(decision.title)}'
     yield f"ID `{decision.id}`, field `{decision.path}`: {_describe_accepted_input(decision)}."
+    if synonyms := QUESTION_SYNONYMS.get(decision.id):
+        yield f"Also called: {', '.join(synonyms)}."
     yield _render_explanation(" ".join((decision.why, *decision.platform_notes.values())))
     if decision.one_way:
         yield f"**Irreversible.** {escape_markdown(decision.one_way)}"

@@ -12,10 +12,16 @@ from typing import Any, Final, NamedTuple
 from advisor import decisions
 from advisor.actions.loading.cluster import Cluster
 from advisor.catalog import Catalog
-from advisor.decisions import Decision
-from advisor.decisions.company import ROLES, TAGS, uses_oidc
+from advisor.decisions import Decision, Input, answer_hints
+from advisor.decisions.company import ROLES, TAGS
 from advisor.decisions.offers import requires_self_managed
-from advisor.decisions.typed_values import format_answer, parse_file_value, parse_flow_yaml
+from advisor.decisions.question_names import find_question
+from advisor.decisions.typed_values import (
+    InvalidValueError,
+    format_answer,
+    parse_file_value,
+    parse_flow_yaml,
+)
 from advisor.decisions.unmodeled_topics import reject_unmodeled_topic
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.inputs import InputKind
@@ -75,7 +81,9 @@ class RecommendationResult:
 
     def advise_on(self, question: str) -> Advice:
         """Return the advice on any one question, given as ``ID`` or ``ID:GROUP``."""
-        decision, pool = _resolve_question(_parse_key(question, ""), self._session.design)
+        design = self._session.design
+        answer = _parse_key(question, "", design)
+        decision, pool = _resolve_question(answer, design)
         return self._session.advise(decision, pool)
 
 
@@ -87,7 +95,8 @@ def recommend(
     Args:
         cluster: The result of ``load``.
         answers: Answers to set first and hold fixed, by question ID or ``ID:GROUP``, with values as
-            in the design file. The error for an unknown ID lists the valid ones.
+            in the design file. The wizard's titles and labels and the declared synonyms also work.
+            The error for an unknown question lists the closest ones.
         keep_answers: Whether the answers that the design already has stay, as in the wizard.
     """
     cluster.require_known_pods()
@@ -122,6 +131,14 @@ class _FixedAnswer(NamedTuple):
     text: str
 
 
+class _InapplicableError(AdvisorError):
+    """The design does not raise the question, but another answer may."""
+
+    def __init__(self, decision: Decision, group: str | None) -> None:
+        super().__init__(f'The question "{decision.title}" does not apply to this design.')
+        self.group = group
+
+
 def fix_answers(session: Session, answers: Iterable[tuple[str, str]], catalog: Catalog) -> set[str]:
     """Set each ``(ID[:GROUP], VALUE)``, hold it fixed, and return the fields. Any order will do.
 
@@ -131,14 +148,14 @@ def fix_answers(session: Session, answers: Iterable[tuple[str, str]], catalog: C
     order = [get_question("cluster-exists"), decisions.ZONE_COUNT, *decisions.registry()]
     pairs = list(answers)
     settings = {key: text for key, text in pairs if _is_field_without_question(key)}
-    pending = _join_lists([_parse_key(key, text) for key, text in pairs if key not in settings])
+    questions = [(key, text) for key, text in pairs if key not in settings]
+    pending = _join_lists([_parse_key(key, text, session.design) for key, text in questions])
     groups = {answer.group for answer in pending if answer.decision.pool}
     if follows_from_answers(session.design) and groups == {GENERAL_GROUP}:
         # An answer about a group holds all groups, so it waits for the platform to plan them.
         # Any other group may exist only on the present platform.
         order.sort(key=lambda decision: decision.pool)
     pending.sort(key=lambda answer: order.index(answer.decision))
-    fields = {*settings, *(answer.decision.path for answer in pending)}
     if _asks_for_self_managed_stack(pending, session.design, catalog):
         session.answer(get_question("control-plane"), False, fix=True)
     budgets = [answer for answer in pending if answer.decision.path == BUDGET]
@@ -146,7 +163,8 @@ def fix_answers(session: Session, answers: Iterable[tuple[str, str]], catalog: C
     for path, text in settings.items():
         _set_field(session, path, text)
     _fix_all(session, budgets, catalog)  # it selects around all the other answers
-    return fields
+    answered = (_choose_question(answer, session.design) for answer in pending)
+    return {*settings, *(decision.path for decision in answered)}
 
 
 def _fix_all(session: Session, pending: Sequence[_FixedAnswer], catalog: Catalog) -> None:
@@ -162,9 +180,23 @@ def _fix_all(session: Session, pending: Sequence[_FixedAnswer], catalog: Catalog
             answer, cause = failed[0]
             raise AdvisorError(
                 f"Cannot set {printable(answer.key)}={printable(answer.text)}. {_explain(cause)}",
-                hint=cause.hint,
+                hint=_build_hint(answer, cause, session.design, catalog),
             )
         pending = [answer for answer, _ in failed]
+
+
+def _build_hint(answer: _FixedAnswer, cause: AdvisorError, design: Design, catalog: Catalog) -> str:
+    """Name the answer that was probably meant, or the one that has to come with it."""
+    decision = _choose_question(answer, design)
+    is_invalid_text = isinstance(cause, InvalidDesign) and decision.input is Input.TEXT
+    name, advice = answer.key.partition(":")[0], ""
+    if isinstance(cause, _InapplicableError):
+        advice = answer_hints.suggest_prerequisite(decision, design, cause.group)
+    elif isinstance(cause, InvalidValueError) or is_invalid_text:
+        advice = answer_hints.suggest_other_question(decision, name, answer.text, design, catalog)
+    if isinstance(cause, InvalidValueError):
+        return "\n".join(answer_hints.wrap_hint(text) for text in (advice, cause.hint) if text)
+    return answer_hints.wrap_hint(advice) or cause.hint
 
 
 def _join_lists(answers: Sequence[_FixedAnswer]) -> list[_FixedAnswer]:
@@ -219,15 +251,27 @@ def _fix_answer(session: Session, answer: _FixedAnswer, catalog: Catalog) -> Non
     session.answer(decision, value, pool, fix=True)
 
 
-def _parse_key(key: str, text: str) -> _FixedAnswer:
-    question, _, group = key.partition(":")
+def _parse_key(key: str, text: str, design: Design) -> _FixedAnswer:
+    name, _, group = key.partition(":")
     if match := _GROUP_FIELD.match(key):
         group = match[1]
-    return _FixedAnswer(key, get_question(question.strip()), group.strip() or None, text)
+    decision = find_question(name, design)
+    if decision is None:
+        reject_unmodeled_topic(name)
+        raise NotFoundError(
+            f'Unknown question "{printable(name)}".',
+            hint=answer_hints.suggest_questions(name, text, design),
+        )
+    return _FixedAnswer(key, decision, group.strip() or None, text)
+
+
+def _choose_question(answer: _FixedAnswer, design: Design) -> Decision:
+    """The question behind a name such as "API access" changes with the platform."""
+    return find_question(answer.key.partition(":")[0], design) or answer.decision
 
 
 def _resolve_question(answer: _FixedAnswer, design: Design) -> tuple[Decision, str | None]:
-    decision, group = answer.decision, answer.group
+    decision, group = _choose_question(answer, design), answer.group
     names = [pool.name for pool in design.nodes.pools]
     if group is not None and not decision.pool:
         raise AdvisorError(f"Question {decision.id} is not about a node group.")
@@ -244,14 +288,7 @@ def _resolve_question(answer: _FixedAnswer, design: Design) -> tuple[Decision, s
         group = str(names.index(group))
     has_one_option = not decision.pool and decision.applies(design)
     if not (has_one_option or decisions.is_offered(decision, design, group)):
-        offered = ", ".join(question.id for question in decisions.list_offered_decisions(design))
-        is_about_oidc = decision.applies is uses_oidc
-        raise AdvisorError(
-            f'The question "{decision.title}" does not apply to this design.',
-            hint="Also answer authentication=oidc."
-            if is_about_oidc
-            else f"Valid IDs for this design: {offered}.",
-        )
+        raise _InapplicableError(decision, group)
     return decision, group
 
 

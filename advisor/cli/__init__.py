@@ -224,6 +224,11 @@ def run(arguments: Sequence[str]) -> int:
             result = root.invoke(ctx)
     except click.exceptions.Exit as stop:
         return stop.exit_code
+    except click.NoSuchOption as error:
+        from advisor.cli.unknown_option import explain_unknown_option
+
+        explain_unknown_option(error, arguments).show()
+        return ExitCode.USAGE
     except click.ClickException as error:
         error.show()
         return ExitCode.USAGE

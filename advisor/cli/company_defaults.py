@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Sequence
-from contextlib import suppress
 from typing import TYPE_CHECKING
 
 import click
 
 from advisor.cli.output import print_status
-from advisor.errors import NotFoundError
 
 if TYPE_CHECKING:
     from advisor.actions.context import Context
@@ -63,12 +61,13 @@ class PresetDefaults:
 
 
 def _index_answers_by_field(answers: Sequence[tuple[str, str]]) -> dict[str, str]:
-    from advisor.recommend.answers import get_question
+    from advisor.decisions.question_names import find_question
+    from advisor.decisions.typed_values import normalize_value
 
     by_field = {}
     for key, text in answers:
-        with suppress(NotFoundError):  # setting the answer reports it
-            by_field[get_question(key.strip()).path] = text
+        if question := find_question(key):  # setting the answer reports an unknown one
+            by_field[question.path] = normalize_value(question, text)
     return by_field
 
 

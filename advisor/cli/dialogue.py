@@ -15,7 +15,7 @@ from advisor.catalog import Catalog
 from advisor.cli.output import detect_screen
 from advisor.decisions import Decision, Input, Option, Step, company
 from advisor.decisions.notation import STRUCTURED_INPUTS, parse_structured_answer
-from advisor.decisions.typed_values import parse_number
+from advisor.decisions.typed_values import find_option, parse_number
 from advisor.errors import AdvisorError, did_you_mean
 from advisor.model import paths
 from advisor.model.assumed_fields import is_assumed
@@ -327,10 +327,12 @@ def parse_answer(decision: Decision, options: Sequence[Option], line: str) -> An
     if decision.optional and line in ("-", "none", "not set", "not stated"):
         return None
     if decision.input in (Input.CHOICE, Input.SWITCH) and options:
-        return _parse_percentage_mix(options, line) or _parse_option(options, line)
+        return _parse_percentage_mix(decision, options, line) or _parse_option(
+            decision, options, line
+        )
     words = [word for word in line.replace(",", " ").split() if word not in ("-", "none")]
     if decision.input is Input.MANY and options:
-        return [_parse_option(options, word) for word in words]
+        return [_parse_option(decision, options, word) for word in words]
     if decision.input in (Input.RANGES, Input.MANY):
         return words
     # The dependent changes of a node group compare its numbers before the design validates them.
@@ -358,12 +360,11 @@ def summarize_design_status(session: Session) -> str:
     return f"{'; '.join(parts)}; {summarize_finding_counts(evaluation.findings)}."
 
 
-def _parse_option(options: Sequence[Option], word: str) -> Any:
+def _parse_option(decision: Decision, options: Sequence[Option], word: str) -> Any:
     if word.isdecimal() and 1 <= int(word) <= len(options) <= _MAX_LISTED_OPTIONS:
         return options[int(word) - 1].value
-    for option in options:
-        if word.lower() in _list_accepted_spellings(option):
-            return option.value
+    if option := find_option(decision, options, word):
+        return option.value
     numbers = (
         f" Type a number from 1 to {len(options)}." if len(options) <= _MAX_LISTED_OPTIONS else ""
     )
@@ -373,7 +374,9 @@ def _parse_option(options: Sequence[Option], word: str) -> Any:
     )
 
 
-def _parse_percentage_mix(options: Sequence[Option], line: str) -> dict[str, int] | None:
+def _parse_percentage_mix(
+    decision: Decision, options: Sequence[Option], line: str
+) -> dict[str, int] | None:
     """Parse a mix such as ``40 on-demand, 60 committed-1y``; None if it is not one."""
     if not any(isinstance(option.value, dict) for option in options):
         return None
@@ -383,17 +386,8 @@ def _parse_percentage_mix(options: Sequence[Option], line: str) -> dict[str, int
     for part in parts:
         if part is None:
             return None
-        found[_parse_option(single, part[2])] = int(part[1])
+        found[_parse_option(decision, single, part[2])] = int(part[1])
     return found
-
-
-def _list_accepted_spellings(option: Option) -> set[str]:
-    """Return the accepted spellings of an option: value, label, short label, and 99 for 99.0."""
-    value, label = str(option.value).lower(), option.full_label.lower()
-    spellings = {value, value.removesuffix(".0"), label, label.partition(" (")[0]}
-    if isinstance(option.value, bool):
-        spellings.add("yes" if option.value else "no")
-    return spellings
 
 
 def _list_error_messages(problem: AdvisorError) -> list[str]:

@@ -32,6 +32,8 @@ EXAMPLES: Final = {
         "ask prod --all",
         "ask ha-kops --name shop --region us-east-1 --no-input",
         "ask eks-standard --answer cpu-requests=8 --recommended",
+        "ask ha-kops --answer masters=5 --answer etcd=external --no-input",
+        "ask eks-standard --answer 'egress=Single NAT gateway' --no-input",
     ),
     "designs": ("designs list", "designs duplicate eks-standard prod"),
     "designs list": ("designs list --format json",),

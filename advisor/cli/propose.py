@@ -82,7 +82,10 @@ def propose(
     of `helm template`. Use - for stdin.
 
     The options state your needs. To choose an answer yourself, such as the CNI or the number of
-    AZs, save the proposals with --name and then use `ask --answer`, as in the last example.
+    AZs, save the proposals with --name and then run:
+
+    \b
+      k8s-advisor ask NAME --answer cni=cilium --recommended --keep-answers
     """
     from advisor.actions.requirements import list_needs_that_manifests_replace
     from advisor.report.search.progress import make_progress_reporter

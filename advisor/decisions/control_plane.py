@@ -76,6 +76,7 @@ _TYPE_AND_TOOL_DECISIONS: Final = (
         step=_STEP,
         in_dialogue=True,
         essential=True,
+        keywords=("platform",),
         title="Provisioning tool",
         why=(
             "The tool that creates the cluster limits what you can configure and how you "

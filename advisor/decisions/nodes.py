@@ -294,6 +294,7 @@ DECISIONS: Final = (
         pool=True,
         step=_STEP,
         in_dialogue=True,
+        keywords=("OS",),
         title="AMI family",
         why=(
             "A minimal, immutable AMI needs fewer patches and has a smaller attack surface. "

@@ -142,7 +142,8 @@ class AdvisorTools:
         design: DesignName = None,
         question: str | None = None,
         answers: Annotated[
-            dict[str, Any] | None, Field(description="Answers to hold fixed, by question ID.")
+            dict[str, Any] | None,
+            Field(description="Answers to hold fixed, by question ID or title."),
         ] = None,
     ) -> responses.RecommendResponse:
         """Recommend architecture decisions, with reasons. Pass a ``question`` for its options."""

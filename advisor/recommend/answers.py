@@ -19,10 +19,10 @@ from advisor.decisions.offers import (
     is_option_possible,
     requires_self_managed,
 )
+from advisor.decisions.question_names import find_question
 from advisor.decisions.registry import are_values_equal
 from advisor.decisions.typed_values import format_answer
-from advisor.decisions.unmodeled_topics import reject_unmodeled_topic
-from advisor.errors import AdvisorError, DesignError, NotFoundError, did_you_mean
+from advisor.errors import AdvisorError, DesignError, NotFoundError
 from advisor.evaluate import Evaluation
 from advisor.model.changes import apply_changes
 from advisor.model.derived_fields import (
@@ -348,18 +348,9 @@ def _extend_withdrawal(earlier: Withdrawal, before: Design, after: Design) -> Wi
 
 def get_question(question_id: str) -> Decision:
     """Return the decision with this ID, or for this field path. Raises ``NotFoundError``."""
-    if question_id == decisions.ZONE_COUNT.id:
-        return decisions.ZONE_COUNT
-    decision = decisions.find_decision_by_id(question_id)
-    decision = decision or decisions.find_decision_by_path(question_id)
+    decision = find_question(question_id)
     if decision is None:
-        reject_unmodeled_topic(question_id)
-        known = [question.id for question in decisions.registry()]
-        raise NotFoundError(
-            f'Unknown question ID "{printable(question_id)}".',
-            hint=f"{did_you_mean(question_id, known, otherwise='')} Valid IDs: "
-            f"{', '.join(known)}.".lstrip(),
-        )
+        raise NotFoundError(f'Unknown question "{printable(question_id)}".')
     return decision
 
 

@@ -12,8 +12,8 @@ from textual.content import Content
 
 from advisor import decisions
 from advisor.decisions import Decision
-from advisor.decisions.options import describe_on_all_platforms
-from advisor.decisions.route import is_on_route
+from advisor.decisions.question_names import list_questions
+from advisor.decisions.question_search import index_question
 from advisor.decisions.unmodeled_topics import UNMODELED_TOPICS, UnmodeledTopic
 from advisor.recommend.answers import get_question
 from advisor.rules import State
@@ -32,10 +32,6 @@ if TYPE_CHECKING:
     from advisor.model.design import Design
     from advisor.rules import Rule, RuleBook
 
-_QUESTION_WEIGHT: Final = 1.3
-"""In the wizard, a question that can be answered ranks above a rule on the same topic."""
-_ROUTE_WEIGHT: Final = 1.6
-"""A question that the route asks ranks above the detailed ones on its topic."""
 _COST_WEIGHT: Final = 0.7
 """Cost rows are short, so without this a single word in them would outrank everything."""
 _ACTIONS: Final = "Actions"
@@ -77,7 +73,7 @@ def build_search_index(
     """Index every question and rule, including those that do not apply to the design."""
     questions = [
         _index_question(each, evaluation.design, catalog, selected_pool)
-        for each in (decisions.ZONE_COUNT, *decisions.registry())
+        for each in list_questions()
     ]
     rules_by_id = {rule.id: rule for rule in (rules.rules if rules else ())}
     return SearchIndex(
@@ -110,7 +106,6 @@ def _index_question(
     decision: Decision, design: Design, catalog: Catalog, selected_pool: str | None
 ) -> SearchEntry[SearchItem]:
     step = STEP_TITLES[decision.wizard_step]
-    labels = [option.label for option in decision.options]
     if not decisions.is_offered(decision, design):
         draw = partial(_draw_row, decision.title, f"does not apply · {step}")
         why = decisions.explain(decision.describe_for(design), design, catalog)
@@ -120,19 +115,11 @@ def _index_question(
         pool = find_node_group(decision, design, selected_pool)
         asked = build_question(decision, design, catalog, pool, None)
         asked = fill_in_empty_answer(asked, design, catalog)
-        labels = [choice.label for choice in asked.choices]
         title = f"{asked.title} ({pool})" if pool and design.nodes.pools[1:] else asked.title
         draw = partial(_draw_row, title, f"{asked.answer} · {step}")
         item = SearchItem(_QUESTIONS, draw, question=asked, path=decision.path)
-    weight = _ROUTE_WEIGHT if is_on_route(decision, design) else _QUESTION_WEIGHT
-    trade_offs = (describe_on_all_platforms(decision, option) for option in decision.options)
-    return SearchEntry(
-        item=item,
-        title=decision.title,
-        keywords=" ".join((decision.path, *decision.keywords, *labels)),
-        body=" ".join((step, decision.why, *trade_offs)),
-        weight=weight if item.question else 1.0,
-    )
+    options = item.question.choices if item.question else decision.options
+    return index_question(item, decision, design, [option.label for option in options])
 
 
 def _index_unmodeled_topic(topic: UnmodeledTopic) -> SearchEntry[SearchItem]:

@@ -65,7 +65,7 @@ def test_a_fixed_question_is_not_asked_and_holds_against_typed_answers(run, home
 @pytest.mark.parametrize(
     ("answers", "message"),
     [
-        (["nats=single"], "Valid IDs: environment, "),
+        (["qqq=single"], "Valid IDs: environment, "),
         (["nat=both"], "Valid values: per-zone, single, regional, external, none."),
         (["control-plane-count=2"], "Valid values: 1, 3, 5."),
         (["pool-min:web=3"], "Node groups in this design: workers."),

@@ -3,6 +3,8 @@
 import pytest
 
 from advisor import api
+from advisor.decisions.question_names import find_question
+from advisor.decisions.synonyms import QUESTION_SYNONYMS
 from advisor.rules.search import search_rules
 from advisor.search import SearchEntry, SearchIndex
 from advisor.tui.search_items import build_search_index
@@ -44,6 +46,23 @@ def test_matches_and_their_order(query, expected):
 @pytest.mark.parametrize(("is_typing", "expected"), [(True, ["slo", "slow"]), (False, ["slo"])])
 def test_the_word_being_typed_also_starts_a_word_of_a_title(is_typing, expected):
     assert INDEX.search("slo", is_typing=is_typing) == expected
+
+
+def test_an_entry_that_the_query_names_comes_first():
+    entries = [
+        SearchEntry("title", "Masters"),
+        SearchEntry("name", "", "masters", names=("master",)),
+    ]
+    assert SearchIndex(entries).search("masters") == ["name", "title"]
+
+
+@pytest.mark.slow
+def test_the_wizard_finds_a_question_by_each_synonym(context):
+    evaluation = context.evaluate(api.load("ha-kops", context=context).design)
+    index = build_search_index(evaluation, context.catalog, context.rules, [])
+    for synonym in {each for synonyms in QUESTION_SYNONYMS.values() for each in synonyms}:
+        expected = find_question(synonym, evaluation.design).path
+        assert index.search(synonym)[0].path == expected, synonym
 
 
 @pytest.mark.slow

@@ -49,8 +49,8 @@ def test_topics_lead_to_questions_and_are_none_themselves():
     [
         ("proxy", f"{PROXY} is not modeled", "kube-proxy"),
         ("network.proxy", f"{PROXY} is not modeled", "kube"),
-        ("fedramp", "is not modeled", "Did you mean"),
-        ("kubeproxy", "Did you mean kube-proxy", "not modeled"),
+        ("fedramp", "is not modeled", "closest"),
+        ("kubeproxi", "closest questions are:\n  kube-proxy ", "not modeled"),
     ],
 )
 def test_an_answer_says_that_it_is_not_modeled(key, said, not_said):
