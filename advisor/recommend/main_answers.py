@@ -14,7 +14,7 @@ from advisor.decisions import Decision
 from advisor.decisions.conditions import has_private_nodes
 from advisor.decisions.route import ROUTE, is_on_route
 from advisor.model.api_access import has_public_api
-from advisor.model.assumed_fields import Certainty, is_stand_in, knowledge
+from advisor.model.assumed_fields import Certainty, combine_knowledge, is_stand_in, knowledge
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.design import Design
 from advisor.model.node_zones import count_node_zones
@@ -101,7 +101,8 @@ def _describe_goals(design: Design, _: Catalog) -> Iterator[_Statement]:
     if budget is not None:
         yield _Statement(f"${budget:,.0f} a month")
     paths = ("goals.survive_zone_loss", "goals.monthly_budget_usd")
-    yield _Statement("" if survives or budget is not None else "None", paths)
+    has_goal = survives or budget is not None
+    yield _Statement("" if has_goal else qualify_answer(design, paths[0], "None"), paths)
 
 
 def _describe_size(design: Design, _: Catalog) -> Iterator[_Statement]:
@@ -131,6 +132,8 @@ def _describe_vpc(design: Design, _: Catalog) -> Iterator[_Statement]:
         yield _state("vpc", design)
     elif vpc_exists(design):
         yield _Statement("Existing")
+    elif knowledge(design, "network.vpc_id").certainty is Certainty.UNKNOWN:
+        yield _Statement(UNKNOWN)
     else:
         yield _state("vpc-range", design)
     if design.network.ip_family == "ipv6":
@@ -139,9 +142,11 @@ def _describe_vpc(design: Design, _: Catalog) -> Iterator[_Statement]:
 
 def _describe_api_access(design: Design, _: Catalog) -> Iterator[_Statement]:
     plane, path = design.control_plane, "control_plane.endpoint.public"
-    text = qualify_answer(design, path, "Public" if has_public_api(design) else "Private")
-    yield _Statement(text, (path,) if plane.managed else ())
-    if is_stand_in(design, path):
+    deciding = (path,) if plane.managed else (path, "control_plane.api_scheme")
+    known = combine_knowledge(design, *deciding)
+    text = known.qualify("Public" if has_public_api(design) else "Private")
+    yield _Statement(text, deciding if plane.managed else ())
+    if known.is_stand_in:
         return
     if has_public_api(design):
         yield _describe_allowlist(design)
@@ -192,8 +197,8 @@ def _describe_nodes(design: Design, catalog: Catalog) -> Iterator[_Statement]:
 def _name_node_groups(design: Design) -> str:
     if is_stand_in(design, NODE_GROUPS):
         return UNKNOWN
-    names = [pool.name for pool in design.nodes.pools]
-    return ", ".join(names) if len(names) <= 2 else f"{len(names)} node groups"
+    pools = design.nodes.pools
+    return f'node group "{pools[0].name}"' if len(pools) == 1 else f"{len(pools)} node groups"
 
 
 def has_known_nodes(design: Design) -> bool:

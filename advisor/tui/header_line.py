@@ -57,7 +57,7 @@ def render_status(status: DesignStatus, width: int, tabs_width: int) -> Content:
     if status.alert:
         text = Content.styled(f"{_ALERT} {status.alert}", WARNING)
     if width >= _WIDTH_WITH_STATUS:
-        text = text.pad_right(max(0, _USUAL_STATUS_WIDTH - text.cell_length))
+        text = text.pad_right(max(0, _USUAL_STATUS_WIDTH - text.cell_length)).pad_left(1)
     elif not status.is_urgent or text.cell_length + 2 > room:
         text = Content.styled(_ALERT if status.alert else " ", WARNING)
     name_width = room - text.cell_length - len("   ")

@@ -25,7 +25,7 @@ from advisor.tui.step_questions import QuestionFilter, build_step_questions, lis
 from advisor.tui.wrapping import NUMBER
 from tests.support.dates import TODAY
 
-SMALL, USUAL = (76, 12), (116, 18)
+SMALL, USUAL = (76, 13), (75, 19)
 """The room within the pane's border on terminals of 80x24 and 120x40."""
 MAIN_QUESTIONS = (
     *("zone-count", "control-plane", "control-plane-count", "etcd-topology"),
@@ -86,21 +86,12 @@ def test_all_options_and_the_whole_reason_are_visible(ask, decision_id, size):
     assert starred == [None, previews.recommended]
 
 
-@pytest.mark.parametrize(
-    ("chosen", "cursor", "has_reason"),
-    [
-        pytest.param(1, 1, True, id="the answer"),
-        pytest.param(1, 2, True, id="the recommended option"),
-        pytest.param(1, 0, False, id="another option"),
-    ],
-)
-def test_the_details_of_another_option_replace_the_reason(ask, chosen, cursor, has_reason):
-    question, previews = ask("ha-kops", "zone-count")
-    choices = [each._replace(chosen=at == chosen) for at, each in enumerate(question.choices)]
-    lines = lay_out((replace(question, choices=tuple(choices)), previews), USUAL, cursor)
-    text = " ".join(" ".join(line.text.plain for line in lines).split())
-    assert text.startswith("★ Recommended 3 AZs")
-    assert (previews.advice.recommendation.reason in text) is has_reason
+@pytest.mark.parametrize("size", [SMALL, USUAL], ids=["80x24", "120x40"])
+@pytest.mark.parametrize("cursor", range(3))
+def test_the_reason_stays_during_a_preview(ask, cursor, size):
+    asked = ask("ha-kops", "zone-count")
+    text = " ".join(" ".join(line.text.plain for line in lay_out(asked, size, cursor)).split())
+    assert text.startswith(f"★ Recommended 3 AZs {asked[1].advice.recommendation.reason}")
 
 
 @pytest.mark.slow(except_first=True)
@@ -251,13 +242,10 @@ def test_only_another_option_than_the_answer_has_details(ask):
     assert "─ 5 nodes ─" in panes[1]
 
 
-@pytest.mark.parametrize(
-    ("decision_id", "screen", "is_whole"),
-    [("vpc", "Addresses", False), ("vpc", "", True), ("tags", "Company", True)],
-)
-def test_the_route_leaves_a_long_explanation_to_the_help(ask, decision_id, screen, is_whole):
-    question, previews = ask("ha-kops", decision_id)
-    lines = lay_out((replace(question, screen=screen), previews), USUAL)
+@pytest.mark.parametrize(("size", "is_whole"), [(USUAL, True), ((56, 3), False)])
+def test_a_low_pane_leaves_the_end_of_an_explanation_to_the_help(ask, size, is_whole):
+    question, _ = asked = ask("ha-kops", "vpc")
+    lines = lay_out(asked, size)
     text = " ".join(line.text.plain for line in lines)
     assert question.why.startswith(text)
     assert text.endswith(".")

@@ -35,13 +35,11 @@ async def test_the_picture_and_the_requirements_follow_the_cursor(wizard):
     async with app.run_test(size=USUAL) as pilot:
         app.screen.open_question("control-plane-count")
         text = await wait_until_idle(pilot)
-        assert re.search(r"✖ Budget \$2,900 .* missed", text)
-        assert re.search(r"✓ Survive an AZ outage +met", text)
+        assert "✖ Budget $2,900  ✓ AZ outage" in text
         await pilot.press("up")
         text = await wait_for_screen(pilot, lambda text: "Preview: 1 node" in text)
         assert re.search(r"Control plane.*■.*□ removed.*□ removed.* -\d+", text)
-        assert re.search(r"✓ Budget \$2,900 .* met", text)
-        assert re.search(r"✖ Survive an AZ outage +missed", text)
+        assert re.search(r"Preview: \$2,\d+/month  ✖ AZ outage  ✓ Budget", text)
         await pilot.press("z")
         assert "✖ API  Down" in await wait_for_screen(pilot, lambda text: "is down ─" in text)
         await pilot.press("down")
@@ -59,7 +57,7 @@ async def test_the_requirements_are_visible_in_every_view_of_a_small_terminal(wi
         for key in "2341":
             await pilot.press(key)
             text = await wait_for_screen(pilot, lambda text: "Budget" in text)
-            assert re.search(r"✖ Budget \$1,500: missed +✓ .*met", text)
+            assert re.search(r"\$2,\d+/mo\w*  ✖ Budget", text.splitlines()[0])
 
 
 async def test_one_key_takes_the_recommendation_and_the_old_answer_restores_the_design(wizard):
@@ -67,7 +65,9 @@ async def test_one_key_takes_the_recommendation_and_the_old_answer_restores_the_
     async with app.run_test(size=SMALL) as pilot:
         app.screen.open_question("zone-count")
         await pilot.press("up", "up", "space")
-        assert "Recommended  3 AZs (press y)" in await wait_until_idle(pilot)
+        text = await wait_until_idle(pilot)
+        assert "Recommended  3 AZs" in text
+        assert "y Take ★" in text
         assert len(app.work.design.placement.zones) == 1
         await pilot.press("y")
         assert app.work.design.nodes == presets.load("ha-kops").nodes

@@ -21,7 +21,6 @@ from advisor.tui import WizardContext, WizardResult
 from advisor.tui.app import AdvisorApp
 from advisor.tui.base_app import Follower
 from advisor.tui.screens.design import DesignScreen
-from advisor.tui.step_questions import STEP_TITLES
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.tui.typing_text import type_text
 from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
@@ -72,16 +71,16 @@ async def test_undo_and_redo(wizard: Wizard) -> None:
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("down", "enter", "u")
         await wait_until_idle(pilot)
-        assert shown(app).work.design.goals.environment == "production"
+        assert shown(app).work.design.goals.survive_zone_loss
         assert "not saved" not in screen_text(app)
         await pilot.press("r")
-        assert shown(app).work.design.goals.environment == "staging"
+        assert not shown(app).work.design.goals.survive_zone_loss
 
 
 async def test_taking_back_many_answers_does_not_bury_the_screen(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE, notifications=True) as pilot:
-        await pilot.press("down", "enter", "down", "enter", "u", "u")
+        await pilot.press("down", "space", "up", "space", "u", "u")
         await wait_until_idle(pilot)
         assert screen_text(app).count("Undone") == 1
 
@@ -89,9 +88,9 @@ async def test_taking_back_many_answers_does_not_bury_the_screen(wizard: Wizard)
 async def test_enter_on_the_given_answer_goes_on(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        assert current(app) == "environment"
+        assert current(app) == "survive-zone-loss"
         await pilot.press("enter")
-        assert current(app) == "availability-target"
+        assert current(app) == "pods"
         assert shown(app).work.is_saved
 
 
@@ -102,6 +101,7 @@ async def test_an_assumed_answer_is_marked_until_it_is_confirmed(
     design = paths.replace(presets.load("ha-kops"), {"origin": origin})
     app = AdvisorApp(opening(None, source=LoadedDesign(InputKind.PRESET, design, None)))
     async with app.run_test(size=WIDE) as pilot:
+        await at(pilot, app, Step.WHAT_FOR, "environment")
         mark = "Assumed until you choose"
         assert mark in screen_text(app)
         await pilot.press("down")
@@ -222,7 +222,7 @@ async def test_etcd_topology_is_visible_on_eks(wizard: Wizard) -> None:
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.CONTROL_PLANE, "")
-        await pilot.press("right_square_bracket")
+        await pilot.press("m", "right_square_bracket")
         text = await wait_until_idle(pilot)
         assert "● Managed by AWS" in text
         assert "○ Stacked (leaves EKS)" in text
@@ -238,18 +238,25 @@ async def test_walking_past_the_last_question_enters_the_next_step(wizard: Wizar
         await pilot.press("shift+tab")
         await wait_for_screen(pilot)
         assert shown(app).look.step is Step.WHAT_FOR
-        assert current(app) not in ("environment", "more"), "the last question, not the toggle"
-        assert "⇧Tab Back" in await wait_until_idle(pilot)
+        assert current(app) == "memory-requests"
 
 
-async def test_the_rail_walks_through_the_steps(wizard: Wizard) -> None:
+@pytest.mark.parametrize("size", [WIDE, (80, 24)])
+async def test_the_keys_jump_to_an_answer(wizard: Wizard, size) -> None:
     app = wizard()
-    async with app.run_test(size=WIDE) as pilot:
-        await pilot.press("left", "down", "down")
-        await wait_for_screen(pilot)
-        assert shown(app).look.step is Step.CONTROL_PLANE
-        await pilot.press("right", "down")
+    async with app.run_test(size=size) as pilot:
+        assert ("Autoscaler" in await wait_until_idle(pilot)) == (size == WIDE)
+        await pilot.press("left")
+        await wait_until_idle(pilot)
+        await pilot.press("down", "down")
+        assert "▸ Size" in await wait_until_idle(pilot)
+        await pilot.press("end", "up", "up")
+        assert "▸ Nodes" in await wait_until_idle(pilot)
+        await pilot.press("home", "right")
+        text = await wait_until_idle(pilot)
         assert isinstance(app.focused, QuestionPane)
+        assert "Must the cluster survive an AZ outage?" in text
+        assert ("Autoscaler" in text) == (size == WIDE)
 
 
 async def test_node_pools_are_copied_asked_apart_and_removed(wizard: Wizard) -> None:
@@ -281,19 +288,19 @@ async def test_the_mouse_opens_a_question_and_picks_an_option(wizard: Wizard) ->
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         lines = (await wait_until_idle(pilot)).splitlines()
-        y = next(i for i, line in enumerate(lines) if "○ Staging" in line)
-        await pilot.click(offset=(lines[y].index("Staging"), y))
-        lines = (await wait_until_idle(pilot)).splitlines()
+        y = next(i for i, line in enumerate(lines) if "○ Not required" in line)
+        await pilot.click(offset=(lines[y].index("Not required"), y))
+        assert "▸ ○ Not required" in (await wait_until_idle(pilot)).splitlines()[y]
         assert shown(app).work.is_saved, "the first click only previews"
-        y = next(i for i, line in enumerate(lines) if "▸ ○ Staging" in line)
-        await pilot.click(offset=(lines[y].index("Staging"), y))
-        assert shown(app).work.design.goals.environment == "staging"
-        lines = (await wait_until_idle(pilot)).splitlines()
-        y = next(i for i, line in enumerate(lines) if "Availability target" in line)
-        await pilot.click(offset=(lines[y].index("Availability target"), y))
-        await wait_for_screen(pilot)
-        assert current(app) == "availability-target"
-        await pilot.click(offset=(lines[1].index("Cost") + 2, 1))
+        await pilot.click(offset=(lines[y].index("Not required"), y))
+        assert not shown(app).work.design.goals.survive_zone_loss
+        for title, question in (("  VPC ", "vpc-range"), ("IP family", "ip-family")):
+            lines = (await wait_until_idle(pilot)).splitlines()
+            await pilot.click(offset=(4, next(i for i, x in enumerate(lines) if title in x[:40])))
+            await wait_until_idle(pilot)
+            assert current(app) == question
+            assert shown(app).query_one(QuestionPane) in app.focused.ancestors_with_self
+        await pilot.click(offset=(lines[0].index("Cost") + 2, 0))
         assert "Cost · $/month" in await wait_until_idle(pilot)
 
 
@@ -317,13 +324,12 @@ async def test_a_number_shows_what_its_neighbors_cost_and_moves_to_them(wizard: 
 async def test_keys_typed_ahead_meet_what_those_before_them_led_to(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        await at(pilot, app, Step.WHAT_FOR, "environment")
-        for key in ("tab", "up", "enter", *["tab"] * 3, *"250", "enter", *"30", "enter"):
+        await at(pilot, app, Step.WHAT_FOR, "survive-zone-loss")
+        for key in ("tab", "down", *"250", "enter", *"30", "enter"):
             app.post_message(events.Key(key, key if len(key) == 1 else None))
         await wait_for_screen(pilot, lambda text: "30 vCPUs" in text)
         design = shown(app).work.design
-        assert design.goals.environment == "production", "the arrow is for the next question"
-        assert str(design.goals.availability_percent) == "99.5"
+        assert design.goals.survive_zone_loss, "the arrow is for the next question"
         assert design.workload.pods == 250
         assert design.workload.cpu_requests_vcpus == 30
 
@@ -332,23 +338,22 @@ async def test_enter_leads_from_the_last_question_to_export(wizard: Wizard) -> N
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:
         await at(pilot, app, Step.PLATFORM, "gitops")
-        shown(app).query_one(QuestionPane).open_last_question()
+        shown(app).query_one(QuestionPane).action_edge(1)
         await pilot.press("enter")
         await wait_for_screen(pilot, lambda text: "Before you deploy" in text)
-        assert shown(app).look.view == "export", "past the offer to show more questions"
+        assert shown(app).look.view == "export"
         await pilot.press("escape")
         assert shown(app).look.view == "decide"
 
 
-async def test_steps_are_not_cut_where_they_have_room(wizard: Wizard) -> None:
+async def test_an_answer_that_is_not_recommended_is_marked_until_it_is_undone(wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        await pilot.press("left")
-        for size in (WIDE, (80, 24)):
-            await pilot.resize_terminal(*size)
-            text = await wait_until_idle(pilot)
-            for title in STEP_TITLES.values():
-                assert re.search(rf"^│ . {title}\s", text, re.MULTILINE), text
+        await at(pilot, app, Step.CONTROL_PLANE, "control-plane-count")
+        await pilot.press("down", "space")
+        assert "Control plane ≠ 5 nodes" in await wait_until_idle(pilot)
+        await pilot.press("u")
+        assert "≠" not in await wait_until_idle(pilot)
 
 
 async def test_the_upgrade_plan_opens_and_closes(wizard: Wizard) -> None:
@@ -385,7 +390,7 @@ async def test_q_in_a_text_answer_says_how_to_quit(wizard) -> None:
         await pilot.press("q")
         assert "press Esc and then q" in await wait_until_idle(pilot)
         await pilot.press("escape")
-        assert "Space edit" in await wait_until_idle(pilot)
+        assert "Space Edit" in await wait_until_idle(pilot)
         assert app.work.is_saved
 
 

@@ -205,7 +205,7 @@ async def test_the_start_screen_lists_names_and_moves_before_the_engine(early, s
         assert app.screen.current.name == "eks-standard"
         await user.press("enter")
         may_load.set()
-        await user.wait_for("1 Design")
+        await user.wait_for("Design  Problems")
         assert app.work.design.name == "eks-standard"
 
 
@@ -235,7 +235,7 @@ async def test_an_early_click_opens_its_design_once(early, store, before, clicks
         await click_text(pilot, "eks-standard", clicks)
         await user.press(after)
         may_load.set()
-        await user.wait_for("1 Design")
+        await user.wait_for("Design  Problems")
         await wait_until_idle(pilot)
         assert app.work.design.name == "eks-standard"
     assert handled == ["enter", *after.split()]

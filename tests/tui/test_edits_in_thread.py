@@ -129,12 +129,12 @@ async def test_a_fix_gives_the_nodes_of_its_answer_and_leaves_them_free(wizard):
 
 @pytest.fixture
 def may_answer(monkeypatch):
-    """Holds up each preview of the number of pods."""
+    """Holds up the preview of 77 pods."""
     event, preview = threading.Event(), Session.preview
 
-    def wait(session, decision, *arguments):
-        assert decision.id != "pods" or event.wait(120)
-        return preview(session, decision, *arguments)
+    def wait(session, decision, value, *arguments):
+        assert (decision.id, value) != ("pods", 77) or event.wait(120)
+        return preview(session, decision, value, *arguments)
 
     monkeypatch.setattr(Session, "preview", wait)
     yield event
@@ -189,14 +189,14 @@ async def test_ctrl_c_does_not_wait_for_an_answer(wizard, may_answer):
 async def test_f_fits_a_missed_budget_again(wizard):
     async with open_new_design(wizard, "1100") as user:
         work = user.app.work
-        assert "to fit)" not in screen_text(user.app)
+        assert "f Fit budget" not in screen_text(user.app)
         await work.answer(get_question("pods"), 100)
         missed = work.design
-        await user.wait_for("(f to fit)")
-        await user.press("f", without="to fit)")
+        await user.wait_for("f Fit budget")
+        await user.press("f", without="f Fit budget")
         assert work.evaluation.bill.total <= 1100
         assert work.design.workload.pods == 100
-        await user.press("u", then="(f to fit)")
+        await user.press("u", then="f Fit budget")
         assert work.design == missed
 
 

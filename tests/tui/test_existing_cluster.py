@@ -100,7 +100,7 @@ async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
         )
         assert app.work.is_saved, "the files hold everything, so quitting asks nothing"
         assert "STO-009" not in {finding.rule for finding in app.work.evaluation.findings.fired}
-        in_tab = re.search(r"2 Problems ▲(\d+)", text)[1]
+        in_tab = re.search(r"Problems ▲(\d+)", text)[1]
         assert re.search(rf"{in_tab} open problems +▲{in_tab}", text)
         assert app.work.design.nodes.pools[0].name != "web", "eksctl replaces the group"
         app.work.apply({"nodes.pools[0].max": 9}, "More nodes")

@@ -24,9 +24,9 @@ async def test_a_failed_lookup_loses_nothing_and_pasted_subnets_are_one_edit(wiz
     pasted = format_replies([*build_replies(), other]).replace("shop", "[/b]")
     async with wizard("eks-standard").run_test(size=(80, 24)) as pilot:
         user = User(pilot)
-        await user.wait_for("Requirements 1/")
+        await user.wait_for("1/15 · Must the cluster survive")
         user.app.screen.open_question("vpc")
-        await user.wait_for("b browse existing VPCs")
+        await user.wait_for("b Browse VPCs")
         before = user.app.work.design
         await user.press("b", then="Paste AWS CLI output")
         with running(LoopbackServer(LoopbackHandler)) as server:

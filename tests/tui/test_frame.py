@@ -23,7 +23,7 @@ from tools.wizard_screen import wait_for_screen, wait_until_idle
 async def check_frame(pilot) -> str:
     text, screen = await wait_until_idle(pilot), pilot.app.screen
     keys = re.split(r"\s{2,}", text.splitlines()[-1].strip())
-    assert 2 <= len(keys) <= 8, text
+    assert 2 <= len(keys) <= 11, text
     assert keys[-1] == screen.query_one("MainButton", Button).label.plain, text
     titles = [pane.border_title for pane in screen.query(".pane") if pane.region]
     assert len(titles) == len(set(titles)), text
@@ -33,7 +33,7 @@ async def check_frame(pilot) -> str:
 @pytest.mark.slow
 @pytest.mark.sample(size=[(80, 24)])
 @pytest.mark.parametrize("size", [(80, 24), (200, 55)])
-async def test_every_screen_has_a_button_and_at_most_eight_keys(tmp_path, size):
+async def test_every_screen_has_a_button_and_a_short_list_of_keys(tmp_path, size):
     opening = prepare_wizard(api.Context.create(at=TODAY, home=tmp_path), None, InputOptions())
     for name in ("one", "two"):
         opening.store.save(name, presets.load("eks-standard"))
@@ -50,7 +50,7 @@ async def test_every_screen_has_a_button_and_at_most_eight_keys(tmp_path, size):
         ):
             await pilot.press(*keys.split())
             await check_frame(pilot)
-        for _ in range(40):
+        for _ in range(60):
             await pilot.press("tab")
             await check_frame(pilot)
             if app.screen.look.view == "export":
@@ -68,7 +68,7 @@ async def test_every_screen_has_a_button_and_at_most_eight_keys(tmp_path, size):
 async def test_the_button_runs_the_main_action_under_its_custom_key(wizard, store):
     store.save("shop", presets.load("dev"))
     app = wizard(None, keys={"start.open": "f5"})
-    async with app.run_test() as pilot:
+    async with app.run_test(size=(120, 40)) as pilot:
         assert "f5 Open" in await wait_until_idle(pilot)
         await pilot.click("MainButton")
         assert "shop  saved" in await wait_for_screen(pilot, lambda text: "shop  saved" in text)

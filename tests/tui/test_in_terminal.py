@@ -24,7 +24,7 @@ def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None
         shown.press("Escape")
         shown.shows("Answer a few questions")
         shown.press("Down", "Enter")
-        shown.shows("1 Design")
+        shown.shows("Design  Problems")
         shown.press("4")
         shown.shows("Before you deploy")
         shown.press("w")

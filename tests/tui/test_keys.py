@@ -55,11 +55,13 @@ def test_a_letter_or_digit_means_the_same_on_every_screen() -> None:
 async def test_a_key_of_a_removed_view_opens_its_successor(wizard) -> None:
     app = wizard(keys={"view": {"findings": "ctrl+f"}, "view.bill": "F5"})
     async with app.run_test(size=SIZE) as pilot:
-        assert "f5 Cost" in await wait_until_idle(pilot)
+        assert "^f Problems" in await wait_until_idle(pilot)
         await pilot.press("3")
         assert app.screen.look.view == "decide"
         await pilot.press("ctrl+f")
-        assert "Problems, worst first" in await wait_until_idle(pilot)
+        text = await wait_until_idle(pilot)
+        assert "Problems, worst first" in text
+        assert "f5 Cost" in text
 
 
 def test_a_key_of_a_removed_action_without_a_successor_gets_a_note() -> None:
@@ -121,7 +123,7 @@ async def test_two_keys_change_places() -> None:
         (
             "design.find",
             "j",
-            "j is already bound to list.down (Next row). Rebind that action first.",
+            "j is already bound to rail.down (Next answer). Rebind that action first.",
         ),
     ],
 )
@@ -171,8 +173,8 @@ async def test_the_search_knows_every_key_of_the_design(
 @pytest.mark.parametrize("action", ["page_up", "page_down"])
 async def test_paging_a_list_that_has_no_layout_yet_does_nothing(wizard, action) -> None:
     app = wizard()
-    async with app.run_test(size=SIZE) as pilot:
+    async with app.run_test(size=(80, 24)) as pilot:
         await wait_until_idle(pilot)
-        steps = app.screen.query_one("#rail")  # hidden until it gets the focus
-        await steps.run_action(action)
-        assert steps.highlighted == 0
+        answers = app.screen.query_one("#answers")  # hidden until it gets the focus
+        await answers.run_action(action)
+        assert (answers.highlighted, app.crash) == (None, None)

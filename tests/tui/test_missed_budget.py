@@ -22,10 +22,10 @@ async def test_each_change_is_previewed_and_enter_applies_one(wizard):
         await user.press("enter", then="Availability Zones")
         await user.press("2", then="▸ ▲ To meet the budget: 15 pods instead of 30")
         await user.wait_for("30 pods → 15 pods")
-        await user.press("enter", then="Budget $400: met")
+        await user.press("enter", then="✓ Budget $400")
         assert app.work.design.workload.pods == 15
         await app.work.answer(get_question("budget"), 1100)
         await app.work.answer(get_question("pods"), 100)
         await user.wait_for("To meet the budget: fit the budget again")
-        await user.press("pageup enter", then="Budget $1,100: met")
+        await user.press("pageup enter", then="✓ Budget $1,100")
         assert app.work.design.workload.pods == 100

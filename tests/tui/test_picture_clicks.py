@@ -81,5 +81,5 @@ async def test_the_pointer_highlights_a_part_and_a_click_opens_its_question(wiza
         assert app.screen.query_one(QuestionPane).current.key == "nat"
         await pilot.press("2")
         await pilot.click(offset=find_place(await wait_until_idle(pilot), "│ workers"))
-        assert "Esc back to Problems" in await wait_until_idle(pilot)
+        assert "Esc Back to Problems" in await wait_until_idle(pilot)
         assert app.screen.query_one(QuestionPane).current.key == "pools"

@@ -82,7 +82,7 @@ async def test_a_failed_prefetch_is_dropped(wizard, monkeypatch):
     iter_previews, failed = previews.iter_previews, []
 
     def fail_for_the_next_question(session, question, cursor):
-        if question.key != "environment":
+        if question.key != "survive-zone-loss":
             failed.append(question.key)
             raise NotFoundError("nodes.pools[web]")
         yield from iter_previews(session, question, cursor)
@@ -93,7 +93,7 @@ async def test_a_failed_prefetch_is_dropped(wizard, monkeypatch):
         await wait_for_screen(pilot, lambda _: bool(failed))
         await pilot.press("down", "space")
         assert failed
-        assert (app.crash, app.work.design.goals.environment) == (None, "staging")
+        assert (app.crash, app.work.design.goals.survive_zone_loss) == (None, False)
 
 
 def test_a_stored_position_follows_its_question_to_another_step():

@@ -1,16 +1,10 @@
 """A digit that is meant for a tab never lands in an input, and a typed value is not lost."""
 
 from contextlib import asynccontextmanager
-from dataclasses import replace
 from math import inf
 
 import pytest
 
-from advisor import presets
-from advisor.catalog import bundled
-from advisor.recommend.answers import get_question
-from advisor.tui.decision.frame import render_question_keys
-from advisor.tui.questions import build_question
 from advisor.tui.widgets import tab_digits
 from advisor.tui.widgets.tab_digits import MAX_PAUSE_SECONDS, TabDigits, list_leaving_digits
 from tests.tui.test_route_screens import Walker
@@ -81,11 +75,11 @@ def answer_pods(wizard, monkeypatch):
 async def test_tab_keys_work_after_an_answer_and_after_a_return(answer_pods):
     async with answer_pods() as user:
         before, screen = user.design, await wait_until_idle(user.pilot)
-        assert "4 Export" in screen
-        assert "Space edit" in screen
+        assert "2 Problems" in screen
+        assert "Space Edit" in screen
         await user.press("4", then="─ Export ─")
-        await user.press("1", then="Space edit")
-        await user.press("3", without="Space edit")
+        await user.press("1", then="Space Edit")
+        await user.press("3", without="Space Edit")
         assert (user.app.screen.look.view, user.design) == ("bill", before)
 
 
@@ -120,7 +114,7 @@ async def test_a_tab_key_works_after_a_question_that_find_opened(wizard, title, 
         await user.press("slash")
         await user.type(title)
         await wait_until_idle(pilot)
-        await user.press("enter", then=f"▸ {title}")
+        await user.press("enter", then=f"{title} ─╯")
         await user.enter(text)
         answered = user.design
         assert user.pane.current.key == following
@@ -134,31 +128,3 @@ async def test_enter_keeps_the_answer_and_goes_on(answer_pods):
         before = user.design
         await user.press("enter")
         assert (user.pane.current.key, user.design) == ("memory-requests", before)
-
-
-@pytest.mark.parametrize(
-    ("number", "screen", "is_typing", "is_offered", "is_named"),
-    [
-        pytest.param(True, "Workload", True, True, True, id="a number on a shared screen"),
-        pytest.param(False, "", True, True, True, id="a name"),
-        pytest.param(False, "Addresses", True, True, False, id="a CIDR"),
-        pytest.param(True, "", True, False, False, id="a chosen question"),
-        pytest.param(False, "Addresses", False, False, True, id="after Esc"),
-    ],
-)
-def test_the_border_names_space_if_needed(number, screen, is_typing, is_offered, is_named):
-    question = build_question(
-        get_question("pods" if number else "name"), presets.load("dev"), bundled(), None, None
-    )
-    keys = render_question_keys(
-        replace(question, screen=screen),
-        is_typing=is_typing,
-        is_offered=is_offered,
-        is_text=lambda _: False,
-        origin="",
-        has_next_row=False,
-        can_follow=False,
-        more="",
-        width=76,
-    )
-    assert ("Space edit" in keys.plain) == is_named

@@ -273,7 +273,7 @@ async def test_help_explains_the_question_and_lists_the_keys(wizard: Wizard) -> 
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("question_mark")
         text = await wait_until_idle(pilot)
-        assert "Field: goals.environment" in text
+        assert "Field: goals.survive_zone_loss" in text
         assert "Source:" in text
         await pilot.press("end")
         assert "Compare" in await wait_until_idle(pilot)
@@ -302,8 +302,8 @@ async def test_machines_bought_in_several_ways_read_as_one_answer(
 async def test_a_view_that_is_first_opened_by_its_tab_takes_the_keys(wizard: Wizard, tab) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        tabs = (await wait_until_idle(pilot)).splitlines()[1]
-        await pilot.click(offset=(tabs.index(tab), 1))
+        tabs = (await wait_until_idle(pilot)).splitlines()[0]
+        await pilot.click(offset=(tabs.index(tab), 0))
         await wait_until_idle(pilot)
         view = "bill" if tab == "Cost" else tab.lower()
         assert app.screen.query_one(f"#{view}") in app.focused.ancestors_with_self

@@ -159,7 +159,8 @@ class QuestionPane(Vertical, can_focus=True):
             labels["recommended"] = "Reset answer"
         later = find_screen(self.questions, self._active).stop - self._active - 1
         if later:
-            labels["go(1)"] = f"{later} more on {self.current.screen}"
+            is_listed = not self._place
+            labels["go(1)"] = "Next" if is_listed else f"{later} more on {self.current.screen}"
         return labels
 
     def show(self, questions: Sequence[WizardQuestion], active: str | None = None) -> None:

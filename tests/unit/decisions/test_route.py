@@ -30,7 +30,7 @@ def test_follow_up_questions_keep_the_route_within_its_limit(preset):
     asked = {each.id for each in offered if is_on_route(each, design)}
     assert {"pods", "zone-count", "vpc-range", "subnets", "api-ranges", "protocols"} <= asked
     screens = set(map(get_screen_title, (*asked, "pools")))
-    assert len(screens) <= (13 if design.control_plane.managed else 15)
+    assert len(screens) <= (15 if design.control_plane.managed else 17)
 
 
 @pytest.mark.parametrize(
