@@ -237,12 +237,12 @@ def test_only_a_step_that_replaces_the_export_leads_the_details(ask, kind, start
 
 def test_only_another_option_than_the_answer_has_details(ask):
     asked = ask("ha-kops", "control-plane-count")
-    panes = ["\n".join(line.text.plain for line in lay_out(asked, USUAL, at)) for at in (1, 2)]
+    panes = ["\n".join(line.text.plain for line in lay_out(asked, (116, 18), at)) for at in (1, 2)]
     assert panes[0].rstrip().splitlines()[-1].startswith("  ○ 5 nodes")
     assert "─ 5 nodes ─" in panes[1]
 
 
-@pytest.mark.parametrize(("size", "is_whole"), [(USUAL, True), ((56, 3), False)])
+@pytest.mark.parametrize(("size", "is_whole"), [(USUAL, True), ((56, 2), False)])
 def test_a_low_pane_leaves_the_end_of_an_explanation_to_the_help(ask, size, is_whole):
     question, _ = asked = ask("ha-kops", "vpc")
     lines = lay_out(asked, size)

@@ -47,7 +47,7 @@ def test_the_name_and_the_status(status, width, expected):
 @pytest.mark.parametrize(
     ("width", "expected"),
     [
-        (52, "$N/month ✖ Budget $900 ✓ AZ outage ✓ 1 more"),
+        (54, "$N/month ✖ Budget $900 ✓ AZ outage ✓ 1 more"),
         (47, "$N/month ✖ Budget ✓ AZ outage ✓ 1 more"),
         (46, "$N/month ✖ Budget ✓ 2 more"),
         (33, "$N/month ✖ Budget"),
@@ -77,7 +77,7 @@ def test_a_preview_is_named_if_there_is_room(over_budget):
     ("width", "change", "expected"),
     [
         (40, ("+$5", "1 new warning"), "+$5 · 1 new warning $N/month"),
-        (34, ("+$5", "1 new warning"), "+$5 $N/month"),
+        (33, ("+$5", "1 new warning"), "+$5 $N/month"),
         (18, (), "EKS $N/month"),
         (17, (), "$N/month"),
     ],

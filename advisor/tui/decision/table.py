@@ -52,6 +52,7 @@ MAX_ROW_HEIGHT: Final = 2
 _CHEAPEST_ROW_HEIGHT: Final = 3
 _WRAPPING_NOTES_WIDTH: Final = 40
 _MIN_NOTES_WIDTH: Final = 32
+_MAX_LABEL_WIDTH: Final = 48
 _MAX_BAR_LENGTH: Final = 30
 _INDENT: Final = 6
 """Where notes start that have a line to themselves."""
@@ -131,7 +132,7 @@ class OptionTable:
 
     @property
     def _label_width(self) -> int:
-        return max(20, self._width * 3 // 10, min(48, self._width - 70))
+        return max(20, self._width * 3 // 10, min(_MAX_LABEL_WIDTH, self._width - 70))
 
     @property
     def _notes_heading(self) -> str:
@@ -146,7 +147,7 @@ class OptionTable:
     def _render_label(self, position: int, choice: QuestionChoice) -> Content:
         star = f" {RECOMMENDED}" if position == self._previews.recommended else ""
         label = Content(choice.label)
-        room = self._label_width
+        room = _MAX_LABEL_WIDTH if choice.chosen else self._label_width
         if label.cell_length > room:
             label = cut_text(label.split(" (")[0], room + 4)
         return Content.assemble(
@@ -288,11 +289,17 @@ class OptionTable:
         return sorted(range(len(self._question.choices)), key=rank)
 
     def _limit_row_height(self, position: int, usual: int) -> int:
-        """Return the lines that a row may take. General text is cut, because details repeat it."""
+        """Return the lines that a row may take. Long text is cut, because details repeat it."""
         row, choice = self._previews.rows.get(position), self._question.choices[position]
         if position == self._by_cost[0] and not choice.chosen:
             return _CHEAPEST_ROW_HEIGHT
-        return usual if row is not None and has_grave_consequence(row) and not choice.switch else 1
+        is_grave = row is not None and has_grave_consequence(row) and not choice.switch
+        return usual if is_grave or (not choice.summary and self._fits_only_below(position)) else 1
+
+    def _fits_only_below(self, position: int) -> bool:
+        """Return whether the first note is whole on a line of its own, but not beside the cells."""
+        notes = self._list_notes(position)
+        return bool(notes) and self._notes_width < notes[0].cell_length <= self._width - _INDENT
 
     def _measure_row(self, position: int, limit: int) -> int:
         return len(self._fit_notes(position, limit))

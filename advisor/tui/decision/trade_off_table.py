@@ -100,7 +100,8 @@ class TradeOffTable(OptionTable):
         return cut_text(self._list_notes(position)[0], max(1, self._notes_width))
 
     def _limit_row_height(self, position: int, usual: int) -> int:
-        return 1 if self._question.choices[position].written else usual
+        is_written = self._question.choices[position].written is not None
+        return 1 if is_written and not self._fits_only_below(position) else usual
 
 
 def _rate_drawback(row: OptionRow) -> Severity | None:

@@ -1,5 +1,7 @@
 """The list of main answers: its words, what it leaves unknown, and its comparison."""
 
+from itertools import pairwise
+
 import pytest
 
 from advisor import decisions, presets
@@ -106,7 +108,7 @@ def test_a_node_in_one_az_counts_as_one_az_although_eks_has_subnets_in_two():
 
 def test_rows_that_are_equal_agree_on_every_field_that_they_state():
     designs = [presets.load(name) for name in presets.names()]
-    for first, second in zip(designs, designs[1:], strict=False):
+    for first, second in pairwise(designs):
         rows = compare_main_answers([first, second], bundled())
         for design, position in ((first, 0), (second, 1)):
             assert {r.title: r.texts[position] for r in rows if r.texts[position]} == read(design)
