@@ -191,7 +191,7 @@ async def test_enter_through_every_question_opens_the_recommendation_once_it_exi
         user = User(pilot)
         await user.press("enter " * 6, then="Loading prices")
         may_load.set()
-        await user.wait_for("not saved")
+        await user.wait_for("●  Design")
         assert app.work.design.placement.region == "eu-central-1"
 
 
@@ -270,7 +270,7 @@ async def test_an_early_move_to_an_alternative_waits_for_the_list(
         await user.wait_for("Searching for alternatives")
         answers = app.screen.query_one("Recommendations")._answers
         may_list_alternatives.set()
-        await user.wait_for("not saved")
+        await user.wait_for("●  Design")
         assert app.work.evaluation.bill == searches[answers].designs[row].evaluation.bill
 
 
@@ -285,7 +285,7 @@ async def test_keys_work_in_a_design_that_opens_while_a_move_waits(early, opened
         may_load.set()
         if opened_by == "click":
             await click_text(pilot, "★ Recommended")
-        await user.wait_for("not saved")
+        await user.wait_for("●  Design")
         await user.press("4", then="Before you deploy")
 
 
@@ -375,12 +375,12 @@ async def test_leaving_the_questions_keeps_their_answers(app):
         await user.press("escape", then="Start from a preset")
         await pilot.resize_terminal(120, 40)
         await user.press("enter", then="─ Architecture", without="Searching")
-        await user.press("enter enter", then="not saved")
+        await user.press("enter enter", then="●  Design")
         assert (app.work.design.name, app.work.design.workload.pods) == ("shop", 60)
         app.work.session.mark_saved()
         await user.press("escape o", then="Answer a few questions")
         await user.press("enter", then="★ Recommended", without="Searching")
-        await user.press("enter enter", then="not saved")
+        await user.press("enter enter", then="●  Design")
         assert (app.work.design.name, app.work.design.workload.pods) == ("shop", 60)
 
 

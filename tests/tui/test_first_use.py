@@ -79,7 +79,7 @@ async def test_one_nat_gateway_reads_the_same_everywhere(app, monkeypatch):
         await user.press("enter " * 5, then="Recommended", without="Searching")
         await user.press("enter", then="Number of Availability Zones")
         await app.work.answer(get_question("nat"), "single")
-        assert "…" not in (await user.wait_for("outage: missed")).splitlines()[2]
+        assert "…" not in (await user.wait_for("✖ AZ outage")).splitlines()[0]
         assert not app.work.session.advise(get_question("cni"), None).note
         await user.press("slash")
         await user.type("grpc")
@@ -88,7 +88,6 @@ async def test_one_nat_gateway_reads_the_same_everywhere(app, monkeypatch):
         assert "2 Problems" not in await user.open("pods"), "a digit would be typed"
         text = await user.press("escape", then="2 Problems")
         counts = re.search(r"Problems ((?:\S\d+ )+)", text)[1]
-        assert re.search("d Duplicate +c Compare +o Designs", text)
         await user.press("2", then="! outage risk  ▲ warning")
         await user.press("s", then="Save the design")
         await user.enter("shop")
@@ -101,22 +100,21 @@ async def test_one_nat_gateway_reads_the_same_everywhere(app, monkeypatch):
 
 
 @pytest.mark.slow
-async def test_find_opens_what_it_shows_and_completes_no_step(app):
+async def test_find_opens_what_it_shows(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = Walker(pilot)
         await user.wait_for("What do you need?")
         await user.press("enter " * 5, then="Recommended", without="Searching")
         await user.press("enter", then="Number of Availability Zones")
-        await user.press("enter", then="✓ Region and AZs")
+        await user.press("enter", then="▸ Platform")
         await user.press("slash")
         await user.type("maximum node count")
         assert re.search(r"Maximum node count +18 ", await user.wait_for("Maximum node count"))
-        await user.press("enter", then="▸ Nodes")
+        await user.press("enter", then="▸   Maximum node count")
         assert user.pane.current.key == "pool-max@workers"
         await user.press("escape slash")
-        text = await user.enter("size")
+        assert "▸ Size" in await user.enter("size")
         assert user.pane.current.key == "pods"
-        assert "✓ Nodes" not in text
 
 
 def test_the_export_of_an_unsaved_design_is_listed_as_an_export(store):
@@ -144,7 +142,7 @@ async def test_an_export_names_its_steps_its_design_and_its_row(
         text = await user.press("enter", then="Create the cluster")
         assert "Step 2" not in text
         assert "Copy block" not in text
-        await user.press("s", then="kp  saved")
+        await user.press("s", then=" kp    Design")
         await user.press("o", then="export of kp, kp-kops/cluster.design.yaml")
         screen = await user.press("down down", then="An export of the design kp.")
         assert "files alone" not in screen

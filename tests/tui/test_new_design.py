@@ -177,7 +177,7 @@ async def test_the_closest_design_opens_with_the_budget_that_it_misses(app):
         screen = await user.wait_for("over your budget of $90.", without="Searching")
         assert "As specified, $" in screen
         assert "★" not in screen
-        await user.press("enter enter", then="not saved")
+        await user.press("enter enter", then="●  Design")
         assert app.screen.look.sight.pinned == "zone-count"
         design = app.work.design
     assert design.goals.monthly_budget_usd == 90
@@ -259,7 +259,7 @@ async def test_the_recommendation_opens_before_its_alternatives_which_then_stop(
         screen = await user.wait_for("EKS, managed by AWS")
         assert "★ Recommended" in screen
         assert "Searching for alternatives" in screen
-        await user.press("enter " * 6, then="not saved")
+        await user.press("enter " * 6, then="●  Design")
         may_finish.set()
         threads[0].join()
     assert derived == []

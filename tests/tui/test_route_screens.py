@@ -91,7 +91,7 @@ def start(wizard, context, searches, store):
     ],
 )
 async def test_route(start, screens, answers, tool, limit):
-    """The walk starts after the requirements, so ``limit`` is one less than the route's."""
+    """The walk starts at the AZs, because the first screen has asked for what precedes them."""
     pages, cut, seen, answers = [], [], [], dict(answers)
     async with start() as user:
         pane = user.pane
@@ -139,8 +139,8 @@ async def test_a_cluster_with_grpc_fits_into_a_given_24(start):
 async def test_a_vpc_id_leads_to_its_cidr_and_subnets(start):
     async with start() as user:
         await user.open("vpc")
-        assert "▸ VPC CIDR" in await user.enter(VPC)
-        assert "▸ Subnets" in await user.enter("10.20.30.0/24")
+        assert "What is the VPC's CIDR?" in await user.enter(VPC)
+        assert "▸   Subnets" in await user.enter("10.20.30.0/24")
         await user.press("enter", then=f"Subnets of {VPC}")
         for number in range(6):
             await user.enter(f"subnet-0123456789abcdef{number} 10.20.30.{number * 32}/27")
@@ -160,8 +160,8 @@ async def test_an_answer_that_is_handed_back_follows_again_after_saving(start, s
         await user.press("r", then="· follows your answers")
         await user.open("cpu-requests")
         await user.enter("7")
-        await user.press("up", then="y reset answer")
-        await user.press("y", without="y reset answer")
+        await user.press("up", then="y Reset answer")
+        await user.press("y", without="y Reset answer")
         assert user.pane.current.status is AnswerStatus.ESTIMATED
         store.save("shop", user.design)
     async with start("shop") as user:
@@ -182,7 +182,7 @@ async def test_the_nodes_of_a_saved_design_follow_ten_times_the_pods(
             store.save("shop", user.design)
     async with start("shop") as user:
         before = user.app.work.evaluation
-        await user.press("tab tab", then="▸ Size in pods")
+        await user.press("tab tab", then="▸ Size")
         await user.enter(str(before.design.workload.pods * 10))
         if is_preset:
             await user.wait_for("Resize the nodes?")
@@ -203,7 +203,7 @@ async def test_export_edits_the_irreversible_answers_off_the_route(start):
         for path in ("kubernetes.version", "identity.eks_auth_mode", "security.secrets_encryption"):
             before = paths.get(user.design, path)
             await user.move_to(f"irreversible-{decisions.find_decision_by_path(path).id}")
-            await user.press("enter", then="back to Export")
+            await user.press("enter", then="Back to Export")
             await user.press("up enter" if user.pane.cursor else "down enter")
             await user.wait_for_export()
             assert paths.get(user.design, path) != before
@@ -228,9 +228,9 @@ async def test_the_footer_offers_a_letter_only_while_it_is_a_command(start):
         await user.open("vpc-range")
         await user.enter("10.9.0.0/16")
         screen = await user.open("vpc-range")
-        hints = ("u Undo", "y reset answer", "b browse", "? details", "more questions", "/ Find")
+        hints = ("u Undo", "y Reset answer", "b Browse VPCs", "? Help", "/ Find")
         assert [hint for hint in hints if hint not in screen] == []
-        screen = await user.press("1", without="y reset answer")
+        screen = await user.press("1", without="y Reset answer")
         assert [hint for hint in hints if hint in screen] == []
         await user.press("u", then="1u")
         await user.press("escape space", then="u Undo")
@@ -250,7 +250,7 @@ async def test_handing_back_an_answer_with_the_star_says_what_it_became(start):
 async def test_instance_types_are_chosen_only_on_the_nodes_screen(start):
     async with start("ha-kops") as user:
         await user.press("m")
-        assert "d Duplicate" in await user.open("pool-types")
+        assert "b Other types" in await user.open("pool-types")
         assert user.pane.current.key == "pools"
         assert "pool-types@workers" not in [each.key for each in user.pane.questions]
         await user.press("b", then="Instance types")

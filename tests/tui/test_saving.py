@@ -27,8 +27,9 @@ WIDE = (120, 40)
 
 
 async def change(pilot: Pilot[WizardResult]) -> None:
-    """Answer the first question with "Staging"."""
-    await pilot.press("down", "enter")
+    """Change the environment to "Staging"."""
+    pilot.app.screen.open_question("environment")
+    await pilot.press("down", "space")
 
 
 async def save_as(pilot: Pilot[WizardResult]) -> None:
@@ -59,7 +60,7 @@ async def test_a_saved_design_is_saved_again_without_a_question(
     store.save("mine", presets.load("dev"))
     app = wizard(source=open_design("mine", store))
     async with app.run_test(size=WIDE) as pilot:
-        await pilot.press("up", "up", "enter", "s")
+        await pilot.press("up", "space", "s")
         assert "not saved" not in await wait_until_idle(pilot)
     assert store.load("mine").design.goals.environment == "production"
     assert len(store.versions("mine")) == 1

@@ -74,17 +74,18 @@ async def test_a_terminal_that_shrinks_and_grows_again(wizard: Wizard) -> None:
         before = await wait_until_idle(pilot)
         await pilot.resize_terminal(80, 24)
         narrow = await wait_until_idle(pilot)
-        assert "/month   ✓ Survive an AZ outage: met" in narrow, "the panel has become a line"
+        assert "/month  ✓ AZ outage" in narrow
+        assert "Autoscaler" not in narrow, "the answers have folded away"
         await pilot.resize_terminal(64, 20)
-        assert "● Production" in await wait_until_idle(pilot)
+        assert "● Required" in await wait_until_idle(pilot)
         await pilot.resize_terminal(40, 12)
         tiny = await wait_until_idle(pilot)
         assert "needs at least 60 x 16" in tiny
-        assert "Production" not in tiny
+        assert "Required" not in tiny
         await pilot.resize_terminal(*USUAL)
         assert await wait_until_idle(pilot) == before
-        await pilot.press("down", "down", "space")
-        assert "● Development" in await wait_until_idle(pilot)
+        await pilot.press("down", "space")
+        assert "● Not required" in await wait_until_idle(pilot)
 
 
 async def test_keys_change_nothing_that_the_terminal_hides(wizard: Wizard) -> None:
@@ -119,7 +120,7 @@ async def test_a_question_that_is_asked_already_is_answered_on_any_terminal(
 ) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
-        await pilot.press("down", "enter", "q")
+        await pilot.press("down", "space", "q")
         await wait_until_idle(pilot)
         await pilot.resize_terminal(40, 12)
         assert "Discard changes" in await wait_until_idle(pilot)

@@ -112,7 +112,7 @@ def start(wizard, catalog, rules):
         )
         async with app.run_test(size=(80, 24)) as pilot:
             user = User(pilot)
-            await user.press("", then="Requirements and workload")
+            await user.press("", then="Must the cluster survive an AZ outage?")
             yield user
 
     return run
@@ -139,13 +139,13 @@ async def test_five_external_etcd_members_in_cloudformation_compared_with_kops(
 ):
     async with start("ha-kops") as user:
         await user.press("s", then="Save the design")
-        await user.enter("prod-kops", then="prod-kops  saved")
+        await user.enter("prod-kops", then="prod-kops    Design")
         await user.open("etcd-topology", then="External")
         await user.press("down enter", then="Switch to kubeadm")
         await user.press("s", then="5 members")
-        await user.press("down enter", then="not saved")
+        await user.press("down enter", then="●  Design")
         await user.run("app.save_as", then="Save the design")
-        await user.enter("prod-ext", then="prod-ext  saved")
+        await user.enter("prod-ext", then="prod-ext    Design")
         await user.press("escape 4", then="open problems")
         await user.press("", then="Not meant for production")
         await user.choose("placeholders", then="CIDRs that may connect")
@@ -168,13 +168,13 @@ async def test_five_external_etcd_members_in_cloudformation_compared_with_kops(
 async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_path):
     async with start("eks-standard") as user:
         await user.press("4", then="Before you deploy")
-        await user.choose("tool-eksctl", then="not saved")
+        await user.choose("tool-eksctl", then="●  Design")
         assert user.design.provisioner.tool == "eksctl"
         await user.open("vpc", then="Existing VPC ID")
-        await user.enter(VPC, then="VPC CIDR ·")
+        await user.enter(VPC, then="What is the VPC's CIDR?")
         await user.press("tab tab enter", then=f"Subnets of {VPC}")
         await user.enter("subnet-0a", then="expected an ID and a CIDR")
-        await user.enter_subnets(then="▸ Connected network CIDRs")
+        await user.enter_subnets(then="Which networks are connected")
         await user.press("] ] enter", then="Add a node group")
         await user.press("home down enter", then="GPU: one NVIDIA node")
         await user.press("g", then="Minimum nodes")
@@ -195,9 +195,9 @@ async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_pat
 
 async def test_one_key_shows_the_rest_of_the_questions(start):
     async with start("ha-kops") as user:
-        await user.press("]", then="m 3 more questions")
-        await user.press("m", then="Region and AZs 1/4")
-        await user.press("m", then="m 3 more questions")
+        await user.press("left end", then="Advanced questions")
+        await user.press("enter", then="Availability target")
+        await user.press("m", then="Advanced questions")
 
 
 async def test_search_and_enter_lead_to_each_findings_own_field(start):
@@ -246,9 +246,9 @@ async def test_a_file_only_field_offers_the_editor(start, editor):
     async with start("ha-kops") as user:
         user.app.screen.jump("mesh.version")
         await user.press("", then="mesh.version can only be set in the design file.")
-        await user.press("e", then="not saved")
+        await user.press("e", then="●  Design")
         assert user.design.mesh.version == "1.28"
-        await user.press("u", then="ha-kops  preset")
+        await user.press("u", then="ha-kops    Design")
         assert user.design == presets.load("ha-kops")
 
 
