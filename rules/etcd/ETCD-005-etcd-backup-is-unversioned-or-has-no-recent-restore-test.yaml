@@ -9,9 +9,8 @@ when: >-
   && (!(design.etcd.backup.bucket_versioned || plan.etcd_bucket_replicated)
       || (has(design.etcd.backup.restore_drill_days)
           ? design.etcd.backup.restore_drill_days > 90
-          : design.origin.exists
-            || !("control_plane.managed" in design.origin.derived
-                 || "control_plane.managed" in design.origin.given)))
+          : !("control_plane.managed" in design.origin.derived
+              || "control_plane.managed" in design.origin.given)))
 message: >-
   The etcd backup bucket is {design.etcd.backup.bucket_versioned || plan.etcd_bucket_replicated ?
   "versioned" : "not versioned"}, and
@@ -20,7 +19,8 @@ message: >-
 why: >-
   Without versioning, one bad sync can empty the bucket. An untested restore takes hours the first
   time, while the API is down. This rule expects a restore test at least every 90 days. A
-  design needs no test until its cluster exists, which is assumed once the design is exported.
+  recommended design cannot know when its cluster was created, so it is checked only once you
+  record a test.
 remedy: >-
   Keep the backups in a versioned bucket, with a copy in another account, and restore into a
   temporary cluster every quarter. Then set `etcd.backup.bucket_versioned: true`, and set

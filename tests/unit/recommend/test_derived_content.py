@@ -44,13 +44,14 @@ def test_kubeadm_has_one_manual_step_for_each_component():
 
 
 @pytest.mark.parametrize("tool", ["kops", "kubeadm"])
-def test_a_restore_test_is_expected_only_once_the_cluster_exists(tool):
+def test_a_restore_test_is_expected_only_once_one_was_recorded(tool):
     design = derive(tool, 30).design
     assert paths.get(design, DRILL) is None
     assert "ETCD-005" not in list_rules(design)
+    assert "ETCD-005" not in list_rules(design, {"origin.exists": True})  # as in a fresh export
     # Replication needs versioning, so only a bucket that is not copied can lack it.
     unversioned = {"etcd.backup.bucket_versioned": False, "regions.mode": "single"}
-    for changes in ({"origin.exists": True}, {DRILL: 91}, unversioned):
+    for changes in ({DRILL: 91}, unversioned):
         assert "ETCD-005" in list_rules(design, changes)
 
 
