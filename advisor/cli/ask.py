@@ -34,6 +34,8 @@ from advisor.cli.output import (
 )
 from advisor.cli.vpc_options import VpcOptions, vpc_options
 from advisor.errors import AdvisorError, ExitCode
+from advisor.store.designs import DesignStore
+from advisor.store.files import format_path
 
 if TYPE_CHECKING:
     from advisor.actions.designs import SaveTarget
@@ -42,13 +44,16 @@ if TYPE_CHECKING:
     from advisor.formats.vpc.selection import VpcSelection
     from advisor.model.design import Design
     from advisor.session import Session
-    from advisor.store.designs import DesignStore
+    from advisor.store.designs import SavedDesignFile
 
 
 @click.command("ask", short_help="Create or edit a design with plain-text prompts or options.")
 @click.argument("design", required=False, type=DESIGN)
 @click.option("--all", "every", is_flag=True, help="Include the advanced questions.")
 @click.option("--name", help="Save the design under this name.")
+@click.option(
+    "--in-place", is_flag=True, help="Edit the design of an exported folder, instead of a copy."
+)
 @click.option(
     "--answer",
     "answers",
@@ -86,6 +91,7 @@ def ask(
     design: str | None,
     every: bool,
     name: str | None,
+    in_place: bool,
     answers: tuple[str, ...],
     recommended: bool,
     keep_answers: bool,
@@ -104,7 +110,7 @@ def ask(
     DESIGN is a preset (default: ha-kops), a saved design or a file. A saved design or file is
     updated in place, and its earlier versions are kept. A preset is saved as a new design, with
     the newest Kubernetes version that its tool and add-ons support. An exported folder gives a copy
-    of its design.
+    of its design, unless you add --in-place.
 
     You can pipe in answers, one per line. If the input ends early or you press Ctrl+C, the answers
     so far are saved. Scripts should prefer --answer, which does not depend on the order of the
@@ -112,11 +118,11 @@ def ask(
     """
     from advisor.cli.dialogue import Dialogue, DialogueOutcome
     from advisor.inputs import InputKind
-    from advisor.store.designs import DesignStore
 
     pairs = [_split_answer(answer) for answer in answers]
     asks = not (no_input or recommended)
     _reject_stdin(design, files, vpc, asks=asks)
+    _reject_copy_in_place(name, sibling, in_place=in_place)
     start, store = design or "ha-kops", DesignStore()
     cluster = common.load(
         start, for_writing=not sibling and name in (None, start), prefers_design=True
@@ -125,7 +131,7 @@ def ask(
         started = start_sibling(cluster, sibling, name, workload, files, no_defaults=no_defaults)
         return _finish_sibling(started, pairs, vpc, region, asks=asks, save_defaults=save_defaults)
     report_gaps(cluster)
-    target, initial = _choose_target(cluster, start, name, store)
+    target, initial = _choose_target(cluster, start, name, store, in_place=in_place)
     is_preset = cluster.input.kind is InputKind.PRESET
     selection = vpc.read(cluster.context, region)
     region = _choose_region(region, selection, cluster, no_input=no_input)
@@ -192,7 +198,6 @@ def _finish_sibling(
     from advisor.actions.recommend import fix_answers, start_session
     from advisor.actions.sibling import list_own_questions
     from advisor.cli.dialogue import Dialogue, DialogueOutcome
-    from advisor.store.designs import DesignStore
 
     name, store, ending = start.sibling.name, DesignStore(), DialogueOutcome.DONE
     session = start_session(start.cluster, start.sibling, keeps_answers=True)
@@ -244,20 +249,43 @@ def _start_session(
 
 
 def _choose_target(
-    cluster: Cluster, start: str, name: str | None, store: DesignStore
+    cluster: Cluster, start: str, name: str | None, store: DesignStore, *, in_place: bool
 ) -> tuple[SaveTarget, Design]:
     """Return where to save, and the design to start from."""
     from advisor.actions.designs import choose_save_target, copy_design
     from advisor.inputs import InputKind
 
     source = cluster.as_source()
-    if cluster.input.exported and Path(start).expanduser().is_dir():
-        source = replace(source, saved=None)  # only the name of its file edits a folder's design
+    if in_place and source.saved is None:
+        raise AdvisorError(
+            f"Cannot edit {format_path(Path(start))} in place, because it is neither an exported "
+            "folder with a design nor a saved design.",
+            hint="Leave out --in-place to save the answers as a new design.",
+        )
+    if cluster.input.exported and source.saved and Path(start).expanduser().is_dir():
+        if in_place:
+            start = source.saved.name
+        else:
+            source = replace(source, saved=None)
     target = choose_save_target(source, start, name, store)
     if target.saved is not None:
+        _warn_of_newer_folder(target.saved, cluster.design, store)
         return target, cluster.design
     is_preset = cluster.input.kind is InputKind.PRESET
     return target, copy_design(cluster.design, target.reference, keep_description=not is_preset)
+
+
+def _warn_of_newer_folder(saved: SavedDesignFile, design: Design, store: DesignStore) -> None:
+    from advisor.actions.linked_folder import find_linked_folder
+
+    folder = find_linked_folder(saved, design, store)
+    if folder is not None and folder.is_newer:
+        from advisor.actions.loading.folder_design import format_ask_command
+
+        print_status(
+            f"Warning: This saved copy is behind the design in {folder.label}. To edit that one, "
+            f"run: {format_ask_command(folder.file.path.parent)}"
+        )
 
 
 def _save_defaults(design: Design, store: DesignStore, ending: DialogueOutcome) -> None:
@@ -392,6 +420,11 @@ def _print_cautions(
         print_status(disruptive)
 
 
+def _reject_copy_in_place(name: str | None, sibling: str | None, *, in_place: bool) -> None:
+    if in_place and (name is not None or sibling is not None):
+        raise click.UsageError("Cannot combine --in-place with --name or --sibling.")
+
+
 def _reject_stdin(
     design: str | None, files: tuple[str, ...], vpc: VpcOptions, *, asks: bool
 ) -> None:
@@ -420,7 +453,8 @@ def _save(
 
     if defaults:
         session.amend(defaults.finish(session.design))
-    digest = target.saved.digest if target.saved else None
+    # The folder of an earlier release has no design file yet, and so no digest.
+    digest = target.saved.digest if target.saved and target.saved.digest else None
     design = session.design
     if is_preset:
         design = mark_default_estimates(design, session.catalog)
@@ -434,9 +468,34 @@ def _save(
     if addresses and addresses.shortage:
         print_status(addresses.shortage)
     print_missing_oidc_answers(session.design, target.reference)
+    _print_export_obstacles(session, target.reference)
     _print_offer(session, target.reference)
     _print_newer_choice(session, target.reference)
     _print_budget_offer(session, target.reference)
+
+
+def _print_export_obstacles(session: Session, reference: str) -> None:
+    """Name the errors that will stop the export, while the answers that caused them are at hand."""
+    from advisor.rules import Severity
+
+    design, findings = session.design, session.evaluation.findings
+    if not (findings.count(Severity.ERROR) or findings.refused):
+        return
+    from advisor.actions.export.design import export_and_check_design
+
+    target = design.provisioner.tool.value
+    try:
+        result = export_and_check_design(target, design, session.catalog, session.evaluate)
+    except AdvisorError:  # the design may be meant for another target than its tool
+        return
+    fixable = {rule.id for rule in session.rules.rules if rule.fix} if session.rules else set()
+    for finding in result.refused:
+        print_status(
+            f"Warning: {finding.rule} will stop the export. {finding.message} {finding.remedy}"
+        )
+        if finding.rule in fixable:
+            command = f"k8s-advisor fix {shlex.quote(reference)} --rule {finding.rule}"
+            print_status(f"To fix it, run: {command}")
 
 
 def _print_offer(session: Session, reference: str) -> None:

@@ -30,6 +30,11 @@ def convert_to_folder_design(design: Design) -> Design:
     return update_origin(design, exists=True, **unset)
 
 
+def is_same_cluster(one: Design, other: Design) -> bool:
+    """Return whether two designs name the same cluster, whatever else differs."""
+    return (one.name, one.placement.region) == (other.name, other.placement.region)
+
+
 def list_different_fields(one: Design, other: Design) -> list[str]:
     """Return the paths that differ, outside ``origin``.
 

@@ -391,12 +391,64 @@ def test_a_saved_design_that_has_the_edit_too_is_exported(team):
 
 
 @pytest.mark.slow
+@pytest.mark.sample(target=["kops"])
+@pytest.mark.parametrize("target", TARGETS)
+def test_a_fresh_export_has_no_finding_that_its_design_lacks(team, target):
+    design = propose(team, "--tool", target)
+    team.start(target, design)
+
+    def list_rules(reference):
+        return {finding.rule for finding in api.load(reference).evaluation.findings.fired}
+
+    saved = team.root / "author/designs/shop.yaml"
+    # That the state has no remote backend yet is true of the files, and no design can say it.
+    assert list_rules(FOLDER) - {"TF-008"} == list_rules(DESIGN) == list_rules(saved)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_design_file", [True, False])
+def test_ask_in_place_edits_the_design_of_a_clone(team, monkeypatch, has_design_file):
+    team.start("eksctl")
+    if not has_design_file:
+        DESIGN.unlink()
+    team.become("colleague")
+    with monkeypatch.context() as inside:
+        inside.chdir(FOLDER)
+        said = team.say("ask", ".", "--in-place", "--answer", f"{TYPES}=m7i.2xlarge", "--no-input")
+        assert "k8s-advisor export eksctl ./ -o ./" in said
+        assert '"workers" are replaced' in team.say("export", "eksctl", ".", "-o", ".")
+    assert not DesignStore().names()
+    assert "m7i.2xlarge" in DESIGN.read_text()
+    team.become("author")
+    assert "infra/ --in-place" in team.say("ask", "shop", "--no-input")
+
+
+@pytest.mark.parametrize(
+    ("arguments", "reason"),
+    [((), "Cannot edit ha-kops in place"), (("--name", "shop"), "Cannot combine --in-place")],
+)
+def test_ask_in_place_never_saves_a_copy(team, arguments, reason):
+    assert reason in team.say("ask", "ha-kops", "--in-place", "--no-input", *arguments, code=2)
+    assert not DesignStore().names()
+
+
+@pytest.mark.slow
+def test_ask_names_an_error_that_will_stop_the_export_and_its_fix(team):
+    answers = ("--answer", "etcd-topology=stacked", "--answer", "tool=cloudformation")
+    said = team.say("ask", "spot-saver", "--name", "own", *answers, "--no-input")
+    assert "NODE-140 will stop the export" in said
+    assert "run: k8s-advisor fix own --rule NODE-140" in said
+    team.run("fix", "own", "--rule", "NODE-140")
+    team.run("export", "cloudformation", "own")
+
+
+@pytest.mark.slow
 def test_ask_on_the_folder_saves_a_copy_whose_export_counts_as_an_edit(team):
     team.start("eksctl")
     team.become("colleague")
     before = read_folder()
     said = team.say("ask", "infra", "--answer", "load_balancing.domain=b.acme.test", "--no-input")
-    assert f"k8s-advisor ask infra/{DESIGN_FILE}" in said
+    assert "k8s-advisor ask infra/ --in-place" in said
     assert read_folder() == before
     assert "Changes: Application domain" in team.export(source="shop")
     team.become("author")

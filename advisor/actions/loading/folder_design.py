@@ -14,6 +14,7 @@ from advisor.errors import AdvisorError
 from advisor.formats.input_files import InputFile, Role
 from advisor.inputs import InputKind, ResolvedInput
 from advisor.inputs.exported_folder import ExportedFolder
+from advisor.model.derived_fields import RECORD_FIELDS, update_origin
 from advisor.model.design import Design
 from advisor.model.document import read_design, write_design
 from advisor.model.folder_design import (
@@ -50,7 +51,9 @@ class FolderDesign:
         """``exported`` with today's version of what no file states, such as the goals."""
         stated = {name: getattr(self.current, name) for name in (*NOT_DEPLOYED, "profile")}
         design = convert_to_target(self.exported.model_copy(update=stated), self.record.target)
-        return convert_to_folder_design(design)
+        # Some rules are silent about a value that was answered or derived.
+        answers = {name: getattr(self.current.origin, name) for name in RECORD_FIELDS}
+        return convert_to_folder_design(update_origin(design, **answers))
 
     @property
     def export_command(self) -> str:
@@ -59,12 +62,8 @@ class FolderDesign:
 
     def describe_editing_in_place(self) -> str:
         """Tell someone who has taken a copy of the design where the original is."""
-        file = quote_shell_word(format_path(self.folder.design_file))
-        first = "" if self.folder.design_data else f"create it with: {self.export_command}\nThen "
-        return (
-            f"That is a copy. To change the folder's own design, {first}edit {file}, or run: "
-            f"k8s-advisor ask {file}"
-        )
+        command = format_ask_command(self.folder.path)
+        return f"That is a copy. To change the folder's own design, run: {command}"
 
     def describe_generated_edit(self) -> str:
         """Tell someone who has changed the files, or a copy of the design, what else that takes."""
@@ -129,8 +128,17 @@ def read_folder_design(folder: ExportedFolder | None) -> FolderDesign | None:
 
 def format_export_command(target: str, folder: Path) -> str:
     """Return the command that exports the design of ``folder`` to it."""
-    place = quote_shell_word(f"{format_path(folder)}/")
+    place = _quote_folder(folder)
     return f"k8s-advisor export {printable(target)} {place} -o {place}"
+
+
+def format_ask_command(folder: Path) -> str:
+    """Return the command that edits the design of ``folder``."""
+    return f"k8s-advisor ask {_quote_folder(folder)} --in-place"
+
+
+def _quote_folder(folder: Path) -> str:
+    return quote_shell_word(f"{format_path(folder)}/")
 
 
 def _join_first(names: Sequence[str]) -> str:

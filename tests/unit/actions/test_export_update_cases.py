@@ -185,16 +185,14 @@ def test_a_folder_without_a_record_is_known_by_its_readme(tmp_path):
     assert update.effects.replaced_groups == tuple(f"workers-eu-central-1{z}" for z in "abc")
 
 
-def test_the_profile_counts_before_an_export_and_the_file_is_created_if_missing(tmp_path):
+def test_the_profile_counts_before_an_export_and_a_copy_names_the_way_back(tmp_path):
     write(tmp_path)
     file = tmp_path / DESIGN_FILE
     design = paths.replace(read_design(file.read_bytes(), "design"), {"profile": "cost"})
     file.write_text(write_design(design))
     folder = api.load(tmp_path, get_context()).folder_design
     assert folder.deployed.profile == "cost"
-    assert "create it" not in folder.describe_editing_in_place()
-    missing = replace(folder, folder=replace(folder.folder, design_data=None))
-    assert "create it with: k8s-advisor export eksctl" in missing.describe_editing_in_place()
+    assert folder.describe_editing_in_place().endswith(f"k8s-advisor ask {tmp_path}/ --in-place")
 
 
 def test_the_creators_entry_joins_the_listed_ones():
