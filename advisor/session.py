@@ -519,6 +519,17 @@ class Session:
         """Make ``design`` the result of the last edit, without a new undo step."""
         self._design = design
 
+    def continue_with(self, design: Design) -> None:
+        """Go on with another stored design of the cluster. No undo leads back to this one.
+
+        Raises ``AdvisorError`` and changes nothing if ``design`` cannot be evaluated.
+        """
+        self.evaluate(design)
+        self._design = self._saved = design
+        self._undo, self._redo = [], []
+        context = _forget_answers(self._context)
+        self._set_context(replace(context, follows_workload=False, is_preset=False))
+
     def rebase(
         self,
         move: Callable[[Design], Design],

@@ -27,6 +27,7 @@ from advisor.errors import AdvisorError, ExitCode
 from advisor.tui import WizardContext, WizardResult
 from advisor.tui.early_start import EarlyStart
 from advisor.tui.hangup import watch_for_hangup
+from advisor.tui.launch_tasks import search_clusters
 from advisor.tui.small_terminal import (
     MIN_COLUMNS,
     MIN_ROWS,
@@ -183,7 +184,7 @@ class AdvisorApp(StartingApp):
             await self._show_first_screen()
         else:
             # Deferred, because Textual discards anything drawn while the app is mounting.
-            self.call_later(self._show_design, self._open_source(self.opening.source))
+            self.call_later(self._show_requested_design, self._open_source(self.opening.source))
         self._finish_start()
 
     def _apply_custom_keys(self) -> None:
@@ -259,6 +260,17 @@ class AdvisorApp(StartingApp):
         work.changed.subscribe(self, self._schedule_autosave)
         self.push_screen(self._prepare_screen(DesignScreen(work, self.opening, view, question)))
 
+    def _show_requested_design(self, work: OpenDesign) -> None:
+        self._show_design(work)
+        self.run_worker(self._offer_newer_folder(work), group="dialog", exclusive=True)
+
+    async def _offer_newer_folder(self, work: OpenDesign) -> None:
+        folder = work.storage.find_folder() if work.is_saved else None
+        if folder is not None and folder.is_newer:
+            from advisor.tui.screens.folder_questions import offer_newer_folder
+
+            await offer_newer_folder(self, work, folder)
+
     def _open_new_design(self, chosen: NewDesign) -> None:
         from advisor.tui.open_design import OpenDesign
 
@@ -303,7 +315,8 @@ class AdvisorApp(StartingApp):
         from advisor.tui.screens.saved_designs import duplicate_open
 
         # The copy is opened again, so that no undo gives it the cluster name of the original.
-        if self.work and (name := await duplicate_open(self, self._designs, self.work)):
+        work = self.work
+        if work and (name := await duplicate_open(self, self._designs, self.opening, work)):
             await self._switch_to(name)
 
     @in_background(exclusive=True, group="dialog")
@@ -334,6 +347,7 @@ class AdvisorApp(StartingApp):
             return
         if isinstance(self.screen, StartScreen):
             self.screen.fill(work.origin)
+            search_clusters(self, self.opening)  # a folder may have been written or edited
         elif len(self.screen_stack) == 1:
             self._show_start(work.origin)
 
@@ -391,6 +405,8 @@ class AdvisorApp(StartingApp):
             def open_cluster() -> OpenDesign:
                 if isinstance(source, AdvisorError):
                     raise source
+                if item.folder is not None:  # its design may have changed since the search
+                    return self._open_source(self.opening.load(f"{item.folder}/"))
                 return self._open_source(source)
 
             await self._open(item.name, open_cluster)
@@ -428,6 +444,7 @@ class AdvisorApp(StartingApp):
         """Open a design, or show an error dialog if that fails."""
         try:
             self._show_design(opened := work())
+            await self._offer_newer_folder(opened)
             wanted = self.opening.export_tool
             if wanted is not None and opened.export_target != wanted:
                 from advisor.tui.screens.tool_switch import settle_export_tool

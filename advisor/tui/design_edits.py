@@ -23,6 +23,7 @@ from advisor.model.derived_fields import (
     record_given_fields,
 )
 from advisor.model.design import Design, is_imported
+from advisor.model.folder_design import list_different_fields
 from advisor.model.vocabulary import Tool
 from advisor.session import Changes, DesignEvaluator, EditedQuestion, Session, apply_changes
 from advisor.tui.background import run_in_thread
@@ -177,7 +178,15 @@ class DesignEdits:
             simulate_scenarios(edit.evaluation)
             return edit
 
-        return self.commit(await self.compute(derive), label, question)
+        edit = await self.compute(derive)
+        # Going on past a question only confirms its answer, which no folder needs to hear of.
+        if changes_settings(edit) and await self.settle_folder():
+            edit = await self.compute(derive)
+        return self.commit(edit, label, question)
+
+    async def settle_folder(self) -> bool:
+        """Return whether another design has taken the place of this one, just before an edit."""
+        return False
 
     def _follow_defaults(self, edit: Edit, session: Session) -> Edit:
         before, after = self._get_defaults(edit.before), self._get_defaults(edit.design)
@@ -306,6 +315,11 @@ class DesignEdits:
         has_changed = self.cluster is not None and self.cluster.refresh()
         self.changed.publish(self)
         return has_changed
+
+
+def changes_settings(edit: Edit) -> bool:
+    """Return whether ``edit`` changes more than the record of what was answered."""
+    return bool(list_different_fields(edit.before, edit.design))
 
 
 def _give_tool(design: Design, tool: Tool | None) -> Design:

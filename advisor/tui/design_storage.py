@@ -5,18 +5,26 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from advisor import presets
+from advisor.actions.linked_folder import (
+    LinkedFolder,
+    find_linked_folder,
+    mark_outdated,
+    read_linked_folder,
+)
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.design import Design
+from advisor.model.folder_design import is_same_cluster
 from advisor.recommend.estimates import mark_default_estimates
 from advisor.session import apply_changes
 from advisor.store.designs import SavedDesignFile
 from advisor.store.files import compute_digest, is_path, slugify_design_name
 from advisor.store.origins import find_design_folder, make_relative, save_original_file
 from advisor.store.recovery import Autosave, RecoveredDesign
+from advisor.tui import is_served_to_browser
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -24,6 +32,14 @@ if TYPE_CHECKING:
     from advisor.actions.editing.design_source import DesignSource
     from advisor.tui import WizardContext
     from advisor.tui.design_edits import DesignEdits
+
+
+class _WrittenDesign(NamedTuple):
+    """A design that went into a folder, and the design file that this gave."""
+
+    folder: Path
+    design: Design
+    data: bytes
 
 
 class DesignStorage:
@@ -47,6 +63,9 @@ class DesignStorage:
         self._next_steps: tuple[Design | None, tuple[str, ...]] = None, ()
         self._written_folder = ("", "")
         """The target and the folder of the last export."""
+        self._written_design: _WrittenDesign | None = None
+        self.is_creation_answered = False
+        """Whether the user has said, since the last export, if the cluster was created."""
 
     @property
     def design_file(self) -> Path | None:
@@ -131,11 +150,21 @@ class DesignStorage:
         content = self._keep_comments(located)
         saved = self._store.save(reference, content, expected=expected, overwrite=overwrite)
         self._work.session.replace(design, "Rename the cluster")
+        if saved.name != self._work.origin:
+            self._link_to_written_folder(saved)
         self._work.origin = saved.name
         self.mark_saved(saved)
         self.delete_recovery_file()
         self._work.changed.publish(self._work)
         return saved
+
+    def _link_to_written_folder(self, saved: SavedDesignFile) -> None:
+        """Let a later session find the folder that was written before the design had a file."""
+        written = self._written_design
+        if written and is_same_cluster(written.design, self._work.design):
+            from advisor.actions.export.design_file import DesignPlace  # not for the first paint
+
+            DesignPlace(saved.path, self._store).remember(written.folder, written.data)
 
     def _keep_comments(self, design: Design) -> Design | str:
         from advisor.model.comments import write_keeping_comments  # only saving needs it
@@ -206,14 +235,39 @@ class DesignStorage:
         self._written_folder = self._work.export_target, str(folder)
         if design_data is None:
             return
+        self._written_design = _WrittenDesign(folder, self._work.design, design_data)
+        self.is_creation_answered = False
         if self.design_file and self.design_file.resolve() == (folder / DESIGN_FILE).resolve():
             self._digest = compute_digest(design_data)
         elif self._work.origin or self._get_source():
+            if self.saved_file and not self._work.is_saved:
+                mark_outdated(self.saved_file, self._store)
             return  # its own file does not have the changes
         self._is_written = True
         self._work.session.mark_saved()
         self.delete_recovery_file()
         self._work.changed.publish(self._work)
+
+    @property
+    def is_exported(self) -> bool:
+        """Whether the design is as it was last written to a folder."""
+        return self._written_design is not None and self._written_design.design == self._work.design
+
+    def find_folder(self) -> LinkedFolder | None:
+        """Return the folder that the design was exported to, in this session or an earlier one."""
+        if is_served_to_browser():  # its user has no access to the server's folders
+            return None
+        if self._written_design:
+            return read_linked_folder(self._written_design.folder, self._work.design, self._store)
+        if saved := self.saved_file:
+            return find_linked_folder(saved, self._work.design, self._store)
+        return None
+
+    def move_to(self, file: SavedDesignFile) -> None:
+        """Keep the design in ``file`` from now on. Its earlier file stays as it is."""
+        self._work.origin, self._digest = file.name, file.digest
+        self._given_up = False
+        self.delete_recovery_file()
 
     @property
     def saved_file(self) -> SavedDesignFile | None:

@@ -13,18 +13,21 @@ from advisor.actions.company_defaults import (
 from advisor.actions.loading.cluster import LoadedCluster
 from advisor.errors import AdvisorError
 from advisor.inputs import InputKind, LoadedDesign
+from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design, cluster_exists
 from advisor.store.origins import load_original_file
 from advisor.store.recovery import RecoveredDesign
-from advisor.tui.design_edits import DesignEdits
+from advisor.tui.design_edits import DesignEdits, changes_settings
 from advisor.tui.design_storage import DesignStorage
 from advisor.tui.original_files import OriginalFiles
 
 if TYPE_CHECKING:
     from textual.dom import DOMNode
 
+    from advisor.actions.linked_folder import LinkedFolder
     from advisor.actions.opened.reading import Reading
     from advisor.evaluate import Evaluation
+    from advisor.recommend.edit_result import Edit
     from advisor.tui import WizardContext
 
 
@@ -165,3 +168,44 @@ class OpenDesign(DesignEdits):
         if self.is_name_confirmed or self.storage.export_folder or cluster_exists(self.design):
             return False
         return has_default_name(self.design)
+
+    def find_unsettled_folder(self) -> LinkedFolder | None:
+        """Return the design's exported folder, if its cluster may or may not have been created."""
+        if self.storage.is_creation_answered or cluster_exists(self.design):
+            return None
+        return self.storage.find_folder()
+
+    def can_commit(self, edit: Edit) -> bool:
+        """An edit that was previewed for a planned cluster does not hold for one that exists."""
+        if self.find_unsettled_folder() and changes_settings(edit):
+            return False
+        return super().can_commit(edit)
+
+    async def settle_folder(self) -> bool:
+        """Ask whether an exported cluster was created, and if so continue on its folder's design.
+
+        ``edit`` and ``answer`` call this. Await it before a ``commit``, ``apply`` or ``replace``,
+        unless that only prepares an export.
+
+        Raises:
+            AdvisorError: The user has cancelled, or the folder's design cannot be evaluated.
+        """
+        if (folder := self.find_unsettled_folder()) is None:
+            return False
+        from advisor.tui.screens.folder_questions import ask_whether_created  # rarely needed
+
+        is_created = await ask_whether_created(self._owner.app, self, folder)
+        if is_created:
+            self.continue_in_folder(folder)
+            self.session.amend(update_origin(self.design, exists=True))
+        self.storage.is_creation_answered = True
+        return is_created
+
+    def continue_in_folder(self, folder: LinkedFolder) -> None:
+        """Go on as if ``folder`` had been opened. Raises ``AdvisorError``."""
+        self.session.continue_with(folder.design)
+        self.storage.move_to(folder.file)
+        self.opened, self.made_from = folder.design, "imported"
+        self.is_new = self._inherits_description = False
+        self.changed.publish(self)
+        self._owner.app.notify(f"You are now editing the design in {folder.label}", markup=False)

@@ -3,17 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from advisor import presets
 from advisor.errors import AdvisorError
+from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.text import printable
 from advisor.report.layout.text import format_count
 from advisor.store.designs import DesignListEntry, DesignStore
+from advisor.store.files import format_path
 from advisor.store.recovery import RecoveredDesign, RecoveryStore
+from advisor.tui import is_served_to_browser
 
 if TYPE_CHECKING:
     from advisor.actions.local_clusters import LocalCluster
@@ -58,6 +63,7 @@ class StartItemKind(StrEnum):
 class Fold(StrEnum):
     """Items that one row stands for until the user opens it."""
 
+    COPIES = "saved-copies"
     CLUSTERS = "clusters"
     SAMPLES = "samples"
     OLD_PRESETS = "old-presets"
@@ -91,7 +97,11 @@ class StartItem:
     is_nested: bool = False
     """Whether the item is below an open fold, whose heading it shares."""
     export_of: str = ""
-    """The design that this cluster is an export of."""
+    """The design that these files are an export of, if the folder does not hold it."""
+    folder: Path | None = None
+    """The exported folder whose design this cluster is."""
+    copies: tuple[str, ...] = ()
+    """The saved designs of the same cluster, which this row stands for."""
 
     @property
     def id(self) -> str:
@@ -163,14 +173,15 @@ def list_start_items(
         )
         for each in recoveries.pending()
     ]
-    found += [_build_saved_design_item(entry, now) for entry in entries.values()]
-    found.append(begin)
 
-    def fold(key: Fold, noun: str, items: Sequence[StartItem]) -> list[StartItem]:
+    def fold(
+        key: Fold, noun: str, items: Sequence[StartItem], plural: str = "", note: str = ""
+    ) -> list[StartItem]:
         if not items:
             return []
         verb = "Hide" if key in opened else "Show"
-        row = StartItem(StartItemKind.FOLD, f"{verb} {format_count(len(items), noun)}", "", key=key)
+        count = format_count(len(items), noun, plural)
+        row = StartItem(StartItemKind.FOLD, f"{verb} {count}", note, key=key)
         return [row, *(replace(item, is_nested=True) for item in items if key in opened)]
 
     own = [_build_cluster_item(each, newest) for each in clusters if not each.is_sample]
@@ -178,10 +189,21 @@ def list_start_items(
     built_in = [StartItem(StartItemKind.PRESET, n, presets.summary(n)[0]) for n in presets.names()]
     old = [item for item in built_in if item.name[0].isdigit()]  # named after their year
     deleted = [StartItem(StartItemKind.DELETED, name, "") for name in store.list_deleted_names()]
-    return [
-        *found,
+    own.sort(key=lambda item: not item.copies)  # a row that stands for a saved design stays in view
+    saved = [_build_saved_design_item(entry, now, store) for entry in entries.values()]
+    copies = [item for item in saved if any(item.name in each.copies for each in own)]
+    local = [
         *own[:_MAX_CLUSTERS],
         *fold(Fold.CLUSTERS, "more cluster", own[_MAX_CLUSTERS:]),
+        *fold(Fold.COPIES, "saved copy", copies, "saved copies", _describe_copies(copies, own)),
+    ]
+    designs = [*(item for item in saved if item not in copies), begin]
+    if any(item.folder for item in own):
+        found += [*local, *designs]
+    else:
+        found += [*designs, *local]
+    return [
+        *found,
         *(item for item in built_in if item not in old),
         *fold(Fold.OLD_PRESETS, "older preset", old),
         StartItem(StartItemKind.FILE, "Open a file", "design, Terraform, eksctl, kops"),
@@ -189,6 +211,32 @@ def list_start_items(
         *fold(Fold.DELETED, "deleted design", deleted),
         *fold(Fold.SAMPLES, "test or example cluster", samples),
     ]
+
+
+def choose_start_item(items: Sequence[StartItem], reference: str) -> StartItem | None:
+    """Return the row of a saved design or design file, or else the row that stands for it."""
+    for item in items:
+        if item.origin is StartItemKind.SAVED and item.name == reference:
+            return item
+    for item in items:
+        is_its_file = item.folder is not None and item.folder / DESIGN_FILE == Path(reference)
+        if is_its_file or reference in item.copies:
+            return item
+    return None
+
+
+def _describe_copies(copies: Sequence[StartItem], clusters: Sequence[StartItem]) -> str:
+    """Say so if the fold hides a design that differs from the folder's."""
+    if not copies:
+        return ""
+    from advisor.model.folder_design import list_different_fields  # needs the engine
+
+    for cluster in clusters:
+        for copy in (each for each in copies if each.name in cluster.copies):
+            own, folder = copy.design(), cluster.design()
+            if own and folder and list_different_fields(own, folder):
+                return f"{copy.name} differs from its folder"
+    return ""
 
 
 def _get_recovery_name(recovery: RecoveredDesign) -> str:
@@ -207,9 +255,10 @@ def _build_cluster_item(cluster: LocalCluster, saved: Sequence[DesignListEntry])
     )
     if isinstance(source, AdvisorError):
         note = f"✖ {source.message.splitlines()[0]}"
+    elif export_of and source.saved:
+        return _build_folder_item(cluster, source, source.saved.path.parent, saved)
     elif export_of:
-        place = source.saved.name if source.saved else source.name
-        note = f"export of {export_of}, {printable(place, 200)}"
+        note = f"export of {export_of}, {printable(source.name, 200)}"
     else:
         place = printable(cluster.place, 200) if cluster.place != cluster.name else ""
         note = ", ".join(filter(None, (source.design.provisioner.tool.value, place)))
@@ -219,14 +268,47 @@ def _build_cluster_item(cluster: LocalCluster, saved: Sequence[DesignListEntry])
     )
 
 
-def _build_saved_design_item(entry: DesignListEntry, now: datetime) -> StartItem:
+def _build_folder_item(
+    cluster: LocalCluster, source: LoadedDesign, folder: Path, saved: Sequence[DesignListEntry]
+) -> StartItem:
+    from advisor.model.folder_design import is_same_cluster  # needs the engine
+
+    copies = (e.name for e in saved if e.design and is_same_cluster(e.design, source.design))
+    return StartItem(
+        StartItemKind.CLUSTER,
+        printable(source.design.name, 200),
+        "this folder" if folder == Path() else f"{format_path(folder)}/",
+        source=source,
+        key=cluster.place,
+        folder=folder,
+        copies=tuple(copies),
+    )
+
+
+def _is_behind_folder(entry: DesignListEntry, store: DesignStore) -> bool:
+    from advisor.actions.linked_folder import find_linked_folder  # needs the engine
+
+    if entry.design is None or is_served_to_browser():
+        return False
+    with suppress(AdvisorError):  # it was deleted meanwhile
+        folder = find_linked_folder(store.read(entry.name)[0], entry.design, store)
+        return folder is not None and folder.is_newer
+    return False
+
+
+def _build_saved_design_item(
+    entry: DesignListEntry, now: datetime, store: DesignStore
+) -> StartItem:
     note = format_relative_time(entry.modified, now)
     if entry.problem is not None:
         note = f"✖ {entry.problem.message.splitlines()[0]}"
     elif entry.design is not None:
         from advisor.tui.platform_line import name_platform
 
-        note += f", {entry.design.title or name_platform(entry.design)}"
+        if _is_behind_folder(entry, store):
+            note = f"behind its folder, saved {note}"
+        else:
+            note += f", {entry.design.title or name_platform(entry.design)}"
     return StartItem(StartItemKind.SAVED, entry.name, note, entry=entry)
 
 

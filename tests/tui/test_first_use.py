@@ -143,8 +143,8 @@ async def test_an_export_names_its_steps_its_design_and_its_row(
         assert "Step 2" not in text
         assert "Copy block" not in text
         await user.press("s", then=" kp    Design")
-        await user.press("o", then="export of kp, kp-kops/cluster.design.yaml")
-        screen = await user.press("down down", then="An export of the design kp.")
+        screen = await user.press("o", then="Show 1 saved copy")
+        assert re.search(r"kp +(\S+ +)?kp-kops/", screen)
         assert "files alone" not in screen
 
 

@@ -27,3 +27,14 @@ async def test_a_sibling_is_saved_with_its_own_answers_and_opened(wizard, store)
         await wait_for_screen(pilot, lambda _: app.work is not None and bool(app.work.origin))
         assert app.work.origin == "eks-standard-development"
         assert app.work.design.account.id == "444455556666"
+
+
+@pytest.mark.slow
+async def test_the_duplicate_dialog_offers_staging(wizard, store):
+    async with wizard("eks-standard").run_test(size=(80, 24)) as pilot:
+        await wait_until_idle(pilot)
+        await pilot.press("d")
+        await wait_for_text(pilot, "Duplicate eks-standard")
+        await pilot.press("down", "enter")
+        await wait_for_text(pilot, "Add staging")
+        assert not store.names()

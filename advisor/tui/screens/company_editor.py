@@ -32,15 +32,24 @@ def run_role_action(
         return
 
     async def replace_role(*new: dict[str, Any]) -> None:
-        await work.answer(ROLES, [*values[:position], *new, *values[position + 1 :]])
+        await work.settle_folder()  # its design may have roles that this one lacks
+        old = values[position : position + 1]
+        kept = [role for role in decisions.get_answer(ROLES, work.design) if role not in old]
+        await work.answer(ROLES, [*kept[:position], *new, *kept[position:]])
         redraw()
         # The design sorts its roles, so the new or edited one can be in any row.
         listed = work.design.identity.roles
         changed = (row for row, role in enumerate(listed) if role not in roles)
         pane.move_cursor(next(changed, max(0, min(position, len(listed) - 1))))
 
+    async def remove_role() -> None:
+        try:
+            await replace_role()
+        except AdvisorError as problem:
+            pane.notify(problem.message, severity="warning", markup=False)
+
     if action == "remove":
-        pane.run_worker(replace_role())
+        pane.run_worker(remove_role())
     elif action == "edit":
         pane.app.push_screen(RoleForm(roles[position], roles[position].permissions, replace_role))
     else:

@@ -47,7 +47,12 @@ async def edit_design_file(app: App[Any], work: OpenDesign, path: str, *, read_o
         )
         await show_error_dialog(app, title, problem)
     elif not path or await confirm(app, title, _ABOUT_EDITING, f"Edit the design in {editor}"):
-        await _edit_until_valid(app, work, editor, path)
+        try:
+            await work.settle_folder()
+        except AdvisorError as problem:
+            app.notify(problem.message, severity="warning", markup=False)
+        else:
+            await _edit_until_valid(app, work, editor, path)
 
 
 def _explain_missing_question(path: str) -> str:

@@ -411,6 +411,23 @@ class ProblemsView(Vertical):
             self._draw_rows()
             self._report(self._find_obstacle(row), is_warning=True)
             return
+        if self._work.find_unsettled_folder():
+            self._commit_fix_after_export(row, fix)
+        else:
+            self._commit_fix(row, fix)
+
+    @in_background()
+    async def _commit_fix_after_export(self, row: ProblemRow, fix: ProblemFix) -> None:
+        try:
+            if await self._work.settle_folder():
+                edit = await self._work.compute(lambda session: session.prepare_changes(fix.values))
+                fix = replace(fix, edit=edit)
+        except AdvisorError as error:
+            self._report(describe_rejection(error), is_warning=True)
+        else:
+            self._commit_fix(row, fix)
+
+    def _commit_fix(self, row: ProblemRow, fix: ProblemFix) -> None:
         checked = self._check_fix(row, fix)
         label = f"Fix: {row.title}"
         try:

@@ -5,11 +5,11 @@ The change is made while the dialog is open, so that an error appears below the 
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from advisor.formats.input_files import DESIGN_FILE
 from advisor.store.files import slugify_design_name
 from advisor.tui.screens.dialogs import AskLine
 
@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
     from advisor.actions.saved_designs import SavedDesigns
     from advisor.store.designs import DesignListEntry
+    from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
 
 
@@ -40,9 +41,12 @@ async def duplicate_saved(
 ) -> str | None:
     """Ask for a name, and copy a saved design."""
     text = _describe_copy(is_imported=bool(entry.design and entry.design.origin.tool))
-    return await _ask_for_copy(
-        app, designs, entry.name, text, partial(designs.duplicate, entry.name)
+    suggestion = _suggest_copy_name(designs, entry.name)
+    duplicate = partial(designs.duplicate, entry.name)
+    name = await app.push_screen_wait(
+        AskLine(f"Duplicate {entry.name}", text, suggestion, duplicate)
     )
+    return _announce_copy(app, name)
 
 
 async def ensure_original(app: App[Any], work: OpenDesign) -> bool:
@@ -53,8 +57,12 @@ async def ensure_original(app: App[Any], work: OpenDesign) -> bool:
     return bool(has_original or await save_as(app, work, "Save the original first"))
 
 
-async def duplicate_open(app: App[Any], designs: SavedDesigns, work: OpenDesign) -> str | None:
-    """Ask for a name, and save the open design under it, with any unsaved changes."""
+async def duplicate_open(
+    app: App[Any], designs: SavedDesigns, opening: WizardContext, work: OpenDesign
+) -> str | None:
+    """Save the open design under another name with any unsaved changes, or add an environment."""
+    from advisor.tui.screens.sibling_form import CopyOrSiblingForm, derive_sibling  # slow to import
+
     if not await ensure_original(app, work):
         return None
     await work.confirm_nodes()
@@ -62,14 +70,19 @@ async def duplicate_open(app: App[Any], designs: SavedDesigns, work: OpenDesign)
     text = _describe_copy(is_imported=not work.storage.is_named_after_file)
     if not work.is_saved:
         text += " Your unsaved changes go into the copy only."
-    text += " For a smaller staging or development cluster, cancel and search for staging with /."
 
     def save_copy(name: str) -> None:
         designs.require_free_name(name)
         is_listed = bool(work.origin) or work.made_from == "preset"
         designs.register_copy(original if is_listed else None, work.storage.save(name))
 
-    return await _ask_for_copy(app, designs, original, text, save_copy)
+    is_in_folder = Path(original).name == DESIGN_FILE  # every folder's file has that name
+    suggestion = _suggest_copy_name(designs, work.design.name if is_in_folder else original)
+    form = CopyOrSiblingForm(f"Duplicate {original}", text, suggestion, save_copy)
+    name = await app.push_screen_wait(form)
+    if form.environment is not None:
+        return await derive_sibling(app, designs, opening, work, form.environment)
+    return _announce_copy(app, name)
 
 
 def _describe_copy(*, is_imported: bool) -> str:
@@ -78,11 +91,11 @@ def _describe_copy(*, is_imported: bool) -> str:
     return "Name the copy. Its cluster gets this name too, so that it deploys separately."
 
 
-async def _ask_for_copy(
-    app: App[Any], designs: SavedDesigns, original: str, text: str, save: Callable[[str], None]
-) -> str | None:
-    suggestion = designs.suggest_name(slugify_design_name(Path(original).stem), "copy")
-    name = await app.push_screen_wait(AskLine(f"Duplicate {original}", text, suggestion, save))
+def _suggest_copy_name(designs: SavedDesigns, original: str) -> str:
+    return designs.suggest_name(slugify_design_name(Path(original).stem), "copy")
+
+
+def _announce_copy(app: App[Any], name: str | None) -> str | None:
     if name is not None:
         app.clear_notifications()
         app.notify("This is the copy. Press / to find an answer to change, then c to compare.")

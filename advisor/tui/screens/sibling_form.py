@@ -6,7 +6,8 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, Any, Final
 
 from textual import events
-from textual.widgets import Input
+from textual.content import Content
+from textual.widgets import Input, OptionList, Static
 
 from advisor.actions import sibling as siblings
 from advisor.actions.new_design import parse_name
@@ -15,12 +16,12 @@ from advisor.model.vocabulary import Environment
 from advisor.recommend.confirmation import confirm_nodes
 from advisor.recommend.context import DerivationContext
 from advisor.report.wording.siblings import describe_sibling, describe_unanswered_questions
-from advisor.tui.screens.dialogs import Ask, DialogChoice, FormDialog
+from advisor.tui.screens.dialogs import Ask, AskLine, DialogChoice, FormDialog
 from advisor.tui.screens.saved_designs import ensure_original
 from advisor.tui.theme import MUTED
 
 if TYPE_CHECKING:
-    from textual.app import App
+    from textual.app import App, ComposeResult
 
     from advisor.actions.saved_designs import SavedDesigns
     from advisor.model.design import Design
@@ -45,13 +46,22 @@ async def add_sibling(
     """Ask for an environment and its own answers, and save its design. Return its name."""
     if not await ensure_original(app, work):
         return None
-    original, store = work.design, opening.store
     text = "The new design keeps the platform, the ingress, the tags and any regulated baseline."
     chosen = await app.push_screen_wait(Ask("Add an environment", text, _ENVIRONMENTS))
     if chosen is None:
         return None
-    environment = Environment(chosen)
+    return await derive_sibling(app, designs, opening, work, Environment(chosen))
 
+
+async def derive_sibling(
+    app: App[Any],
+    designs: SavedDesigns,
+    opening: WizardContext,
+    work: OpenDesign,
+    environment: Environment,
+) -> str | None:
+    """Ask for the own answers of ``environment``, and save its design. Return its name."""
+    original, store = work.design, opening.store
     notes: list[str] = []
 
     async def save(name: str, factor: float, answers: dict[str, str]) -> Design:
@@ -87,6 +97,34 @@ async def add_sibling(
     app.clear_notifications()
     app.notify(" ".join(filter(None, sentences)), markup=False, timeout=_NOTICE_SECONDS)
     return sibling.name
+
+
+class CopyOrSiblingForm(AskLine):
+    """Asks for the name of a copy. Choosing an environment instead sets ``environment``."""
+
+    environment: Environment | None = None
+
+    def compose_body(self) -> ComposeResult:
+        """Create the name, and the environments below it."""
+        yield from super().compose_body()
+        yield Static(Content.styled("\nOr press ↓ to add a smaller environment:", MUTED))
+        choices = OptionList(*(Content(choice.label) for choice in _ENVIRONMENTS), compact=True)
+        choices.highlighted = None
+        yield choices
+
+    def action_move(self, direction: int) -> None:
+        """Move through the name and the environments."""
+        choices = self.query_one(OptionList)
+        rows = [None, *range(choices.option_count)]
+        current = choices.highlighted if choices.has_focus else None
+        choices.highlighted = rows[(rows.index(current) + direction) % len(rows)]
+        self.set_focus(self.inputs[0] if choices.highlighted is None else choices)
+
+    def on_option_list_option_selected(self, event: OptionList.OptionSelected) -> None:
+        """Close without a copy."""
+        event.stop()
+        self.environment = Environment(_ENVIRONMENTS[event.option_index].id)
+        self.dismiss(None)
 
 
 class SiblingForm(FormDialog["Design"]):

@@ -18,6 +18,7 @@ from textual.widgets import OptionList, Static
 
 from advisor import __version__, presets
 from advisor.errors import AdvisorError
+from advisor.formats.input_files import DESIGN_FILE
 from advisor.tui import WizardContext
 from advisor.tui.base_app import BaseApp
 from advisor.tui.screens import saved_designs
@@ -27,6 +28,7 @@ from advisor.tui.small_terminal import WizardScreen
 from advisor.tui.start_items import (
     StartItem,
     StartItemKind,
+    choose_start_item,
     list_start_items,
     summarize_unsaved_work,
 )
@@ -147,9 +149,15 @@ class StartScreen(WizardScreen[None]):
         return key.key in ("up", "down", "home", "end")
 
     def add_clusters(self, clusters: Sequence[LocalCluster]) -> None:
-        """List the clusters of the working directory."""
+        """List the clusters of the working directory. Inside an exported folder, select it."""
         self._clusters = clusters
         self.fill()
+        assert isinstance(self.app, BaseApp)
+        items = list(self._list.items.values())
+        if self.app.has_input or items[0].recovery:
+            return
+        if here := choose_start_item(items, DESIGN_FILE):
+            self._list.highlighted = self._list.get_option_index(here.id)
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Offer the actions that apply to the highlighted item."""
@@ -204,7 +212,10 @@ class StartScreen(WizardScreen[None]):
             found = [
                 StartItem(StartItemKind.PRESET, n, presets.summary(n)[0]) for n in presets.names()
             ]
-        self._list.show(found, StartItem(StartItemKind.SAVED, saved_name, "").id)
+        if not saved_name and self.current and self.current.origin is StartItemKind.SAVED:
+            saved_name = self.current.name  # the row of its folder may take its place
+        wanted = choose_start_item(found, saved_name)
+        self._list.show(found, wanted.id if wanted else "")
         self.refresh_bindings()
         if self._is_connected:
             self.call_after_refresh(call_after, self, _PRICE_SECONDS, self._price_next)

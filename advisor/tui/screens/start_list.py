@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import ClassVar, Final
 
+from rich.cells import cell_len, chop_cells
 from textual.binding import Binding, BindingType
 from textual.content import Content
 from textual.widgets import OptionList
@@ -16,6 +17,7 @@ from advisor.tui.theme import MUTED
 _MIN_NAME_COLUMN: Final = 12
 _MAX_NAME_COLUMN: Final = 24
 """A longer name moves the rest of its row, and is not cut."""
+_INDENT: Final = "    "
 _ACTIONS: Final = (
     StartItemKind.PROPOSE,
     StartItemKind.FOLD,
@@ -50,7 +52,7 @@ class StartList(OptionList):
         self._prices = {  # a design may have been saved with other answers
             item.id: self._prices[item.id]
             for item in items
-            if item.id in self._prices and item.entry == before[item.id].entry and not item.recovery
+            if item.id in self._prices and _has_same_design(item, before[item.id])
         }
         self._name_widths = dict.fromkeys(StartItemKind, _MIN_NAME_COLUMN)
         for item in items:
@@ -71,6 +73,12 @@ class StartList(OptionList):
         self._prices[item.id] = price
         self.replace_option_prompt(item.id, self._render_item(item))
 
+    def on_resize(self) -> None:
+        """Wrap the paths for the new width."""
+        for item in self.items.values():
+            if item.folder is not None:
+                self.replace_option_prompt(item.id, self._render_item(item))
+
     def on_option_list_option_highlighted(self, event: OptionList.OptionHighlighted) -> None:
         """Bring the first heading back into view, which the cursor cannot reach."""
         if event.option_index == 1:
@@ -87,13 +95,25 @@ class StartList(OptionList):
             yield Option(self._render_item(item), id=item.id)
 
     def _render_item(self, item: StartItem) -> Content:
-        # An export lacks the workload, so its price would contradict that of its design.
+        # Files alone lack the workload, so their price would contradict that of their design.
         price = " " if item.is_broken or item.export_of else f" {self._prices.get(item.id, ''):>8} "
         text = item.name.ljust(self._name_widths[item.origin]) + price
         if item.origin in _ACTIONS:  # its name may run on into the price column
             text = f"{item.name} ".ljust(_MIN_NAME_COLUMN + len(price))
+        note = item.note if item.folder is None else self._wrap_path(item.note, len(text))
         return Content.assemble(
             ("● " if item.recovery else "  ", "$text-warning"),
             (text, MUTED if item.origin is StartItemKind.FOLD else ""),
-            (item.note, "$text-error" if item.is_broken else MUTED),
+            (note, "$text-error" if item.is_broken else MUTED),
         )
+
+    def _wrap_path(self, path: str, column: int) -> str:
+        """Move a path that does not fit beside the price to the lines below."""
+        width = self.content_size.width - len(_INDENT) - self.styles.scrollbar_size_vertical
+        if width <= 0 or column + cell_len(path) <= width:
+            return path
+        return "".join(f"\n{_INDENT}{line}" for line in chop_cells(path, width))
+
+
+def _has_same_design(item: StartItem, before: StartItem) -> bool:
+    return item.entry == before.entry and item.source is before.source and not item.recovery

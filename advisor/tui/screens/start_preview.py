@@ -39,6 +39,10 @@ _EXPLANATIONS: Final[dict[str, str]] = {
         "design on Amazon EKS or kops, with its cost and the failures that it survives.\n\n"
         "Then go through each decision, or export at once. Nothing is deployed."
     ),
+    Fold.COPIES: (
+        "These saved designs describe the same clusters as the folders above. Editing a folder's "
+        "design does not change its saved copy."
+    ),
     Fold.CLUSTERS: "The other clusters that the files in and below this folder define.",
     Fold.SAMPLES: "These clusters are defined in folders such as tests, fixtures and examples.",
     Fold.DELETED: "A deleted design can be restored, with its history.",
@@ -105,12 +109,8 @@ class StartPreview(Vertical):
             self._summary.show(evaluation)
 
 
-def _describe_export(exported_name: str, design: Design) -> str:
-    """A folder with its design file opens as that design, and any other as an import."""
-    if not exported_name:
-        return ""
-    note = f"An export of the design {exported_name}."
-    return f"{note} {_FILES_ALONE}" if is_imported(design) else note
+def _describe_export(exported_name: str) -> str:
+    return f"An export of the design {exported_name}. {_FILES_ALONE}" if exported_name else ""
 
 
 def _describe_origin(item: StartItem) -> str:
@@ -164,7 +164,7 @@ def _render_key_figures(item: StartItem, evaluation: Evaluation) -> Content:
     lines = (
         Content.styled(design.title, "bold"),
         Content.styled(platform, MUTED),
-        Content(_describe_export(item.export_of, design)),
+        Content(_describe_export(item.export_of)),
         *(
             Content.assemble((label.ljust(_LABEL_WIDTH), MUTED), text)
             for label, text in figures.items()

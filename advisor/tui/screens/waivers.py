@@ -30,7 +30,7 @@ async def toggle_waiver(
     """Ask for a waiver of ``row``, or remove its waiver. Return what was done, or "".
 
     Raises:
-        AdvisorError: The rule cannot be waived.
+        AdvisorError: The rule cannot be waived, or the user has cancelled the edit.
     """
     findings, rule = work.evaluation.findings, row.waiver_rule
     finding = next((f for f in (*findings.fired, *findings.waived) if f.rule == rule), None)
@@ -39,6 +39,7 @@ async def toggle_waiver(
             return await _toggle_baseline(app, work, work.cluster, row)
         if finding in findings.waived:
             raise AdvisorError(f"Cannot change {work.cluster.baseline.path} from this session.")
+    await work.settle_folder()
     ids = finding.ids if finding else (rule,)
     others = [w.model_dump(mode="json") for w in work.design.waivers if w.rule not in ids]
     if finding is None or finding in findings.waived:
