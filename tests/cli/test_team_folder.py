@@ -401,7 +401,7 @@ def test_a_fresh_export_has_no_finding_that_its_design_lacks(team, target):
         return {finding.rule for finding in api.load(reference).evaluation.findings.fired}
 
     saved = team.root / "author/designs/shop.yaml"
-    # That the state has no remote backend yet is true of the files, and no design can say it.
+    # That Terraform files were read without a plan is about the check, and not the cluster.
     assert list_rules(FOLDER) - {"TF-008"} == list_rules(DESIGN) == list_rules(saved)
 
 
