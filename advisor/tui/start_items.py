@@ -306,7 +306,7 @@ def _build_saved_design_item(
         from advisor.tui.platform_line import name_platform
 
         if _is_behind_folder(entry, store):
-            note = f"behind its folder, saved {note}"
+            note = "behind its folder"
         else:
             note += f", {entry.design.title or name_platform(entry.design)}"
     return StartItem(StartItemKind.SAVED, entry.name, note, entry=entry)
