@@ -30,6 +30,7 @@ from advisor.decisions import (
     review,
     storage,
 )
+from advisor.decisions.bucket_answers import convert_bucket_answer
 from advisor.decisions.decision import Decision, Input, Option, Step, StepInfo, Value
 from advisor.errors import NotFoundError
 from advisor.model import paths
@@ -183,6 +184,8 @@ def build_answer_patch(
     """
     value = answer.value if isinstance(answer, Option) else answer
     option = answer if isinstance(answer, Option) else _find_option_by_value(decision, value)
+    if decision.input is Input.TEXT and isinstance(value, str):
+        value = convert_bucket_answer(decision.path, value)
     if decision.input is Input.MANY and isinstance(value, str):
         value = [value]  # one listed option
     asked_pool = _require_node_group(decision, design, pool)

@@ -43,6 +43,7 @@ _SUCCESSORS: Final = {
         f"{name}.cancel": "dialog.cancel" for name in ("file", "find", "picker", "subnets", "waive")
     },
     "placeholders.close": "dialog.cancel",
+    "export.answers": "view.decide",
     "export.on": "list.on",
     "export.back": "list.back",
 }

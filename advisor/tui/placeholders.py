@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from advisor.formats.writing import Export
     from advisor.model.design import Design
 
-_SUBNETS: Final = "network.subnets"
+SUBNETS: Final = "network.subnets"
 
 
 class Placeholder(NamedTuple):
@@ -28,6 +28,11 @@ class Placeholder(NamedTuple):
     title: str
     reason: str
 
+    @property
+    def fits_a_line(self) -> bool:
+        """Whether one input can take the value."""
+        return self.path not in ("", SUBNETS)
+
 
 def list_placeholders(
     evaluation: Evaluation, export: Export | None, catalog: Catalog
@@ -36,7 +41,7 @@ def list_placeholders(
     unset = export.placeholders if export else ()
     reasons = dict(_find_example_values(evaluation))
     if export is not None:  # its README lists only the values that the files use
-        used = {each.field for each in unset} | {_SUBNETS}
+        used = {each.field for each in unset} | {SUBNETS}
         reasons = {path: reason for path, reason in reasons.items() if path in used}
     for each in unset:
         stand_in = f"The files say {each.text} until you set a value."
@@ -48,10 +53,9 @@ def list_placeholders(
     tokens = (
         [each for each in find_placeholder_tokens(export) if each not in known] if export else []
     )
-    uses = {path: f" (for {title})" for path, title in addons.items()}
     return [
         *(
-            Placeholder(each.path, each.title + uses.get(each.path, ""), reasons[each.path])
+            Placeholder(each.path, each.title, reasons[each.path])
             for each in decisions.registry()
             if each.path in reasons
         ),
@@ -79,4 +83,4 @@ def _find_example_values(evaluation: Evaluation) -> Iterator[tuple[str, str]]:
     if design.control_plane.dns_zone == EXAMPLE_HOSTED_ZONE:
         yield "control_plane.dns_zone", f"{EXAMPLE_HOSTED_ZONE} is an example. Use your domain."
     if design.network.vpc_id and not design.network.subnets:
-        yield _SUBNETS, f"The subnets of {design.network.vpc_id} are not listed yet."
+        yield SUBNETS, f"The subnets of {design.network.vpc_id} are not listed yet."

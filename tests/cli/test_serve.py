@@ -147,8 +147,6 @@ async def test_from_the_start_to_a_download(home: Path, tmp_path: Path) -> None:
         await page.types("4")
         await page.sees("Before you deploy")
         await page.types("w")
-        await page.sees("Name the cluster")
-        await page.types("\r")
         file = await page.download()
         assert file.name == "eks-standard-cloudformation.zip"
         with ZipFile(file) as archive:

@@ -52,7 +52,7 @@ async def test_enter_throughout_ends_in_files_that_the_tool_accepts(
             assert len(screens) < MAX_SCREENS, screen
             await user.press("enter", without="Searching")
         await user.wait_for_export()
-        for _ in range(MAX_DIALOGS):  # writing the files, the name, and the offer to save
+        for _ in range(MAX_DIALOGS):  # writing the files, quitting, and the offer to save
             if app.return_value is None:
                 await pilot.press("enter")
                 await wait_until_idle(pilot)

@@ -9,6 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 from advisor import presets
+from advisor.actions.export.tool_choice import ToolOption, describe_target
 from advisor.errors import AdvisorError
 from advisor.recommend.answers import get_question
 from advisor.session import Session
@@ -128,12 +129,17 @@ def comparisons(monkeypatch):
         result = queue.get(timeout=120)
         if isinstance(result, Exception):
             raise result
-        yield result
+        return result
 
-    monkeypatch.setattr(DesignComparer, "iter_comparisons", wait)
+    monkeypatch.setattr(DesignComparer, "compare", wait)
     yield queues
     for queue in queues:
         queue.put(Comparisons())
+
+
+def recommend(target):
+    tool = ToolOption(target, describe_target(target))
+    return Comparisons({target: tool}, SimpleNamespace(target=target, reason="It fits."))
 
 
 async def wait_for_search(comparisons, count):
@@ -148,16 +154,16 @@ async def test_export_shows_no_comparison_of_an_earlier_design(wizard, compariso
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=(120, 50)) as pilot:
         user = User(pilot)
-        assert "→ Write" in await user.press("4", then="checking…")
+        await user.press("4", then="→ Write")
         first = await wait_for_search(comparisons, 1)
-        first.put(Comparisons(departures=[]))
+        first.put(recommend("eksctl"))
         user.export._search.join()  # its result is queued, and the page has not seen it
         app.work.apply({"name": "renamed"}, "Name")
         user.export.show()
         second = await wait_for_search(comparisons, 2)
-        assert "checking…" in await wait_for_screen(pilot)
-        second.put(Comparisons(departures=[]))
-        await user.wait_for("all as recommended")
+        assert "★ eksctl" not in await wait_for_screen(pilot)
+        second.put(recommend("eksctl"))
+        await user.wait_for("★ eksctl")
         await user.move_to("file:renamed.yaml")
 
 
@@ -166,11 +172,11 @@ async def test_export_compares_again_after_a_return_and_reports_a_failure(wizard
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=(120, 50)) as pilot:
         user = User(pilot)
-        await user.press("4", then="checking…")
+        await user.press("4", then="→ Write")
         await wait_for_search(comparisons, 1)
-        await user.press("3", without="checking…")
-        await user.press("4", then="checking…")
+        await user.press("3", without="→ Write")
+        await user.press("4", then="→ Write")
         (await wait_for_search(comparisons, 2)).put(AdvisorError("No price."))
-        await user.wait_for("▲ not checked")
-        await user.move_to("departures")
+        await user.wait_for("▲ not compared")
+        await user.move_to("tool")
         assert "No price." in screen_text(app)

@@ -217,9 +217,11 @@ async def test_saving_and_writing_confirm_the_nodes_once(wizard, monkeypatch, tm
     async with app.run_test(size=SIZE) as pilot:
         user = User(pilot)
         await wait_until_idle(pilot)
-        type_ahead(app, f"{keys} o u t enter")
+        type_ahead(app, keys)
         await user.wait_for("Files written")
     assert (len(threads), notes.count("Added.")) == (1, 1)
     assert threading.main_thread() not in threads
-    sizes = re.findall(r"MaxSize: (\d+)", (tmp_path / "out" / "shop.yaml").read_text())
+    sizes = re.findall(
+        r"MaxSize: (\d+)", (tmp_path / "shop-cloudformation" / "shop.yaml").read_text()
+    )
     assert sum(map(int, sizes)) == 47

@@ -71,17 +71,14 @@ async def test_filling_in_after_a_write_leads_to_creating_the_cluster(
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
         await user.wait_for("Fill in 4 placeholders")
-        await user.press("w", then="Name the cluster")
-        await user.press("enter", then="Export for")
-        await user.press("enter", then="Files written")
+        await user.press("w", then="Files written")
         await user.wait_for("Fill in 4 placeholders")
         app.work.replace(answer_preset("eks-standard"), "Fill in")
-        await user.press("w", then="Export for")
-        await user.press("enter", then="Write this change")
+        await user.press("w", then="Write this change")
         text = await user.press("enter", then="Next steps for a running cluster")
         assert text.index("Next steps for a new cluster") < text.index("Next steps for a running")
         assert "Create the cluster" in text
-        assert "Fill in" not in text
+        assert "placeholder" not in text
 
 
 @pytest.mark.slow
@@ -90,9 +87,7 @@ async def test_after_a_folder_only_a_pipe_gets_the_main_file(wizard, tmp_path, m
     app = wizard("dev", export_target="kops")
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
-        await user.press("w", then="Name the cluster")
-        await user.press("enter", then="Export for")
-        await user.press("enter", then="Files written")
+        await user.press("w", then="Files written")
     monkeypatch.setattr(app, "run", WizardResult)
     for is_terminal in (False, True):
         monkeypatch.setattr(WizardContext, "exports_to_terminal", is_terminal)

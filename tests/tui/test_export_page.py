@@ -62,40 +62,34 @@ def load_named(preset, changes=None):
 
 
 @pytest.mark.slow
-async def test_the_page_names_departures_and_add_ons_and_changes_them(start):
+async def test_the_page_names_add_ons_and_changes_them(start):
     app = start(build_kops("lab", 1))
     async with app.run_test(size=(120, 50)) as pilot:
         user = await open_export(pilot)
         screen = await user.wait_for("Fill in 6 placeholders")
         assert sum(bool(row.id) for row in user.export.rows) <= 12
-        assert re.search(r"\+ Answers +\d not as recommended", screen)
         assert re.search(r"\+ \d+ irreversible answers", screen)
         assert "Architecture" in screen
         assert user.export._review.addon_effects is None, "a closed section is not priced"
 
         await user.move_to("files")
         await user.press("enter", then="README.md")
-        await user.press("enter up space", then="Fluent Bit", without="README.md")
-        await pilot.click(offset=(8, find_line(await user.wait_for_export(), "+ Answers")))
-        screen = await user.wait_for("≠")
-        assert re.search(r"≠ Control plane node count +\$188 less", screen)
+        screen = await user.press("enter", then="+ Preview", without="README.md")
+        await pilot.click(offset=(8, find_line(screen, "+ Add-ons")))
+        await user.wait_for("Fluent Bit")
+        screen = await user.wait_for_export()
         assert re.search(r"\[x\] Fluent Bit +logs +\$\d+ ", screen)
         assert re.search(r"\[x\] Velero +backups +usage", screen)
-        for expected in ("missed", "Cilium"):
-            assert expected in screen
+        assert "Cilium" in screen
 
         await user.move_to("addon-service-dns")
         await user.press("space", then="The chosen tool cannot install this")
         assert app.work.is_saved, "kops needs a hosted zone for it, and a tick keeps the tool"
 
-        await user.move_to("departure-control-plane-count-None")
-        await user.wait_for("Control plane node count: 1 node")
-        await user.press("enter", without="≠ Control plane node count")
-        assert app.work.design.control_plane.count == 3
-
         await user.move_to("addon-gitops")
         assert "Fill in 5 placeholders" in await user.press("space", then="[ ] Argo CD")
         assert app.work.design.platform.gitops == "team"
+        assert "platform.git_url" not in [field.key for field in user.export.form.fields]
 
 
 @pytest.mark.slow
@@ -103,8 +97,8 @@ async def test_accepting_all_lists_the_new_node_groups_and_is_one_edit(start):
     app = start(build_kops("lab", 1))
     async with app.run_test(size=WIDE) as pilot:
         user, before = await open_export(pilot), app.work.design
-        await user.move_to("accept-all")
-        assert "Node groups: " in await user.press("enter", then="Accept all recommendations?")
+        user.export.action_accept_all()
+        assert "Node groups: " in await user.wait_for("Accept all recommendations?")
         await user.press("a", then="not saved")
         assert app.work.design.control_plane.count == 3
         assert app.work.design.nodes.pools != before.nodes.pools
@@ -128,26 +122,47 @@ async def test_a_tool_that_cannot_build_the_design_says_what_would_change(wizard
 
 
 @pytest.mark.slow
-async def test_the_name_is_asked_before_the_first_export(wizard, tmp_path):
+async def test_the_form_ends_with_the_folder_and_one_command(wizard, tmp_path):
     app = wizard("eks-standard")
     async with app.run_test(size=(60, 24)) as pilot:
         user = await open_export(pilot)
-        await user.press("enter", then="Name the cluster")
-        await user.press("escape", without="Name the cluster")
-        await user.press("w", then="Name the cluster")
-        await user.type("shop")
-        await user.press("enter", then="shop-cloudformation")
-        screen = await user.press("enter", then="⏎ Fill in")
-        assert (
-            screen.index("Files written")
-            < screen.index("Create the cluster")
-            < screen.index("Before you")
-        )
-        await user.press("down enter", then="⏎ Copy the commands")
-        await user.press("w", then="Export for", without="Name the cluster")
+        await user.press("tab w 1 enter", then="w1-cloudformation/")
+        assert app.screen.look.view == "export", "an input takes the keys of commands as text"
+        await user.press("up")
+        await user.type("Not a name")
+        await user.press("enter", then="✖ Cluster name")
+        await user.press("escape", then="⏎ Write", without="✖ Cluster name")
+        await user.press("u", then="eks-standard-cloudformation/")
+        await user.fill({"Cluster name": "shop"})
+        screen = await user.press("enter", then="Then run ./shop-cloudformation/apply.sh --create")
+        assert "✓ Wrote shop-cloudformation/" in screen
+        assert "Fill in 4 placeholders and write again" in screen
+        assert not any(row.id.startswith("copy") for row in user.export.rows)
+        user.export.action_copy()
+        await user.press("enter", then="─ API allowlist")
+        await user.press("escape 3", without="Cluster name")
     assert (tmp_path / "shop-cloudformation/README.md").is_file()
-    copied = app.clipboard.splitlines()
-    assert copied == ["./shop-cloudformation/apply.sh --create"]
+    assert app.clipboard == "./shop-cloudformation/apply.sh --create"
+
+
+@pytest.mark.slow
+async def test_a_click_applies_a_value_and_a_rejected_one_stops_the_write(wizard, tmp_path):
+    app = wizard(source=load_named("eks-standard"))
+    async with app.run_test(size=WIDE) as pilot:
+        user = await open_export(pilot)
+        name, folder, cidrs, *_ = (field.input for field in user.export.form.fields)
+        await pilot.click(cidrs)
+        await user.type("52.28.10.0/24")
+        await pilot.click(folder)
+        await user.wait_for("Fill in 3 placeholders")
+        assert cidrs.value == "52.28.10.0/24", "a value that was filled in stays in the form"
+        await user.type("~nobody-here/out")
+        await pilot.click(name)
+        await user.press("escape w", then="✖ Folder: Cannot use this path")
+        assert app.focused is folder
+        await user.type("shop.example/")
+        await user.press("enter escape w", then="✓ Wrote shop.example/")
+    assert "52.28.10.0/24" in (tmp_path / "shop.example/shop.yaml").read_text()
 
 
 @pytest.mark.slow
@@ -182,10 +197,7 @@ async def test_a_rejected_design_is_written_to_one_file_after_a_warning(wizard, 
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
         assert "manual step" in await user.wait_for("✖ No machine runs etcd alone")
-        await user.press("w", then="shop-kops")
-        await user.type("/no/x.yaml")
-        await user.press("enter", then="Folder /no does not exist.")
-        await user.type("mine.yaml")
+        await user.fill({"Folder": "mine.yaml"})
         await user.press("enter", then="Write anyway")
         await user.press("w", then="Written")
         expected = export("kops", app.work.design, app.opening.catalog).text
@@ -201,13 +213,11 @@ async def test_a_file_of_the_user_is_replaced_only_when_told_so(wizard, tmp_path
     async with app.run_test(size=WIDE) as pilot:
         user = User(pilot)
         screen = await user.press("4", then="Before you deploy")
-        await user.press("w", then="Export for")
-        await user.press("enter", then="You wrote or edited 1 file")
+        await user.press("w", then="You wrote or edited 1 file")
         await user.press("enter", without="You wrote or edited")
         assert (folder / "README.md").read_text() == "mine", "Cancel is the default"
-        await user.press("w", then="Export for")
-        await user.press("enter", then="You wrote or edited 1 file")
-        await user.press("r", then="Next, run ./shop-eksctl/apply.sh --create")
+        await user.press("w", then="You wrote or edited 1 file")
+        await user.press("r", then="Then run ./shop-eksctl/apply.sh --create")
         assert "Replaced README.md" in user.export.current_row.about.plain
     assert (folder / ".k8s-advisor-copies/1/README.md.bak").read_text() == "mine"
     written = [path for path in folder.rglob("*") if path.is_file()]
@@ -221,16 +231,13 @@ async def test_a_change_that_needs_a_new_cluster_is_written_only_after_a_questio
     async with app.run_test(size=WIDE) as pilot:
         user = User(pilot)
         await user.press("4", then="Before you deploy")
-        await user.press("w", then="Export for")
-        await user.press("enter", then="Written")
+        await user.press("w", then="Written")
         first = config.read_text()
         app.work.apply({"network.vpc_cidr": "10.8.0.0/16"}, "VPC CIDR")
-        await user.press("w", then="Export for")
-        await user.press("enter", then="would need a new cluster.")
+        await user.press("w", then="would need a new cluster.")
         await user.press("enter", without="would need a new cluster.")
         assert config.read_text() == first, "Cancel is the default"
-        await user.press("w", then="Export for")
-        await user.press("enter", then="would need a new cluster.")
+        await user.press("w", then="would need a new cluster.")
         await user.press("r", then="Written")
     assert "networkCIDR: 10.8.0.0/16" in config.read_text()
 

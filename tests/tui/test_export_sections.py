@@ -56,14 +56,10 @@ def test_the_tool_names_the_recommendation(recommended, obstacle, value, note):
     assert ("★ eksctl. It fits." in row.about.plain) == bool(note)
 
 
-@pytest.mark.parametrize(
-    ("departures", "failure", "value"),
-    [(None, "", "checking…"), (None, "No price.", "▲ not checked"), ([], "", "all as recommended")],
-)
-def test_unchecked_answers_are_not_called_recommended(departures, failure, value):
-    assert (
-        sections.summarize_answers(Comparisons(departures=departures), failure).value.plain == value
-    )
+def test_the_tool_says_why_it_was_not_compared():
+    row = sections.summarize_tool("kops", Comparisons(), "No price.")
+    assert (row.value.plain, row.note) == ("kops", "▲ not compared ·")
+    assert row.about.plain.endswith("No price.")
 
 
 @pytest.mark.parametrize(

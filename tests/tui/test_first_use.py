@@ -136,10 +136,10 @@ async def test_an_export_names_its_steps_its_design_and_its_row(
         user = Walker(pilot)
         await user.press("escape 4")
         await user.wait_for_export()
-        await user.press("w", then="Name the cluster")
+        await user.press("tab", then="─ Cluster name ─")
         await user.enter("kp")
-        await user.wait_for("kp-kops")
-        text = await user.press("enter", then="Create the cluster")
+        await user.press("escape", then="⏎ Write")
+        text = await user.press("enter", then="./kp-kops/apply.sh --create")
         assert "Step 2" not in text
         assert "Copy block" not in text
         await user.press("s", then=" kp    Design")

@@ -32,16 +32,18 @@ async def test_the_three_lines_come_before_the_write(wizard, folder):
         user = await open_export(pilot)
         before = DESIGN.read_text()
         app.work.apply(NEW_TYPE, "Instance types")
-        await user.press("w", then="Export for Terraform")
-        await user.press("enter", then="Write this change to infra?")
+        await user.press("w", then="Write this change to infra?")
         for line in ("Instance types (workers)", '"workers" are replaced', "/month, from $"):
             await user.wait_for(line)
         await user.wait_for("Changes: Instance types (workers)  ", without="nodes.pools")
         await user.press("escape", without="Write this change")
         assert DESIGN.read_text() == before
-        await user.press("w", then="Export for Terraform")
-        await user.press("enter", then="Write this change to infra?")
-        await user.press("enter", then="Files written")
+        await user.press("w", then="Write this change to infra?")
+        screen = await user.press(
+            "enter", then="For a running cluster, run ./infra/apply.sh --plan"
+        )
+        assert "Cluster name" not in screen, "another name needs a new cluster"
+        await user.press("w", then="Next, run ./infra/apply.sh --plan")
         assert app.work.is_saved
         app.work.apply({"title": "Shop"}, "Title")
         app.work.storage.save(app.work.origin)  # the export's write of the file is no conflict
@@ -56,7 +58,6 @@ async def test_an_edit_that_arrived_since_opening_is_named(wizard, folder):
         other = answer_preset("eks-standard", {"load_balancing.domain": "store.acme.test"})
         write_export_directory(api.export(api.load(other), "terraform").export, DESIGN.parent)
         edited = DESIGN.read_text()
-        await user.press("w", then="Export for Terraform")
-        await user.press("enter", then="store.acme.test -> apps.acme.test")
+        await user.press("w", then="store.acme.test -> apps.acme.test")
         await user.press("enter", without="would undo edits")
     assert DESIGN.read_text() == edited

@@ -51,10 +51,10 @@ async def test_exports_are_downloaded(
     before = set(tmp_path.iterdir())
     async with wizard(preset).run_test(size=SIZE) as pilot:
         await pilot.press("4")
-        await wait_until_idle(pilot)
+        form = await wait_until_idle(pilot)
+        assert "Cluster name" in form
+        assert "Folder" not in form
         await pilot.press("w")
-        assert "Name the cluster" in await wait_until_idle(pilot)
-        await pilot.press("enter")
         await wait_for_screen(pilot, lambda _: name in delivered)
     assert set(tmp_path.iterdir()) == before
     assert {"README.md", "change.sh"} <= set(ZipFile(BytesIO(delivered[name])).namelist())

@@ -28,11 +28,7 @@ def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None
         shown.press("4")
         shown.shows("Before you deploy")
         shown.press("w")
-        shown.shows("Name the cluster")
-        shown.press("Enter")
-        shown.shows("Export for CloudFormation")
-        shown.press("Enter")
-        shown.shows("Written:")
+        shown.shows("./eks-standard-cloudformation/apply.sh --create")
     folder = tmp_path / "eks-standard-cloudformation"
     assert "AWS::EKS::Cluster" in (folder / "eks-standard.yaml").read_text(encoding="utf-8")
     assert "./preflight.sh" in (folder / "README.md").read_text(encoding="utf-8")

@@ -7,9 +7,8 @@ import pytest
 from textual.widgets import Input
 
 from advisor.actions import new_design
-from advisor.decisions.offers import name_tool
 from advisor.evaluate import evaluate
-from advisor.model.vocabulary import Tool, ZoneLossCapacity
+from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.rules import RuleBook
 from advisor.tui.widgets import recommendations
 from tests.support.dates import TODAY
@@ -72,6 +71,16 @@ class User:
         ids = [row.id for row in self.export.rows if row.id]
         self.keys += abs(ids.index(row_id) - ids.index(start)) + (not was_listed)
         await wait_for_screen(self.pilot)
+
+    async def fill(self, values):
+        """Go through the form of the Export page, and type the ``values`` by field title."""
+        await self.press("tab")
+        await wait_for_screen(self.pilot, lambda _: self.export.form.focused_field is not None)
+        while field := self.export.form.focused_field:
+            if field.title in values:
+                await self.type(values[field.title])
+            await self.press("enter")
+            assert self.export.form.focused_field is not field, screen_text(self.app)
 
     async def choose_row(self, row):
         """Move down from the first design to the one whose line contains ``row``."""
@@ -141,21 +150,13 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
         page = await user.wait_for_export()
         announced = int(re.search(r"Fill in (\d) placeholders", page)[1])
 
-        await user.move_to("placeholders")
-        form = await user.press("enter", then="An empty row keeps")
-        titles = sorted((title for title in VALUES if title in form), key=form.index)
-        assert len(titles) == len(app.screen.query(Input)) == announced
-        for title in titles:
-            await user.type(VALUES[title])
-            await user.press("enter")
-        await user.wait_for("Before you deploy", without="placeholder")
-
-        await user.press("w", then="Name the cluster")
-        app.screen.query_one(Input).clear()
-        await user.type("shop")
-        await user.press("enter", then=f"Export for {name_tool(Tool(target))}")
-        await user.press("enter", then="Written")
-        assert user.export.current_row.source().text.endswith("/apply.sh --create")
+        titles = [field.title for field in user.export.form.fields]
+        assert titles[:2] == ["Cluster name", "Folder"]
+        assert len(titles[2:]) == announced
+        values = {title: VALUES[key] for title in titles for key in VALUES if key in title}
+        await user.fill(values | {"Cluster name": "shop"})
+        await user.wait_for("→ Write", without="placeholder")
+        await user.press("enter", then=f"Next, run ./shop-{target}/apply.sh --create")
         assert command in (tmp_path / f"shop-{target}" / "README.md").read_text()
         design = app.work.design
 

@@ -8,7 +8,7 @@ import pytest
 
 from advisor import presets
 from advisor.actions.export.addon_checklist import build_addon_checklist
-from advisor.actions.export.tool_choice import assess_target
+from advisor.actions.export.tool_choice import ToolOption, describe_target
 from advisor.actions.new_design import suggest_designs
 from advisor.actions.own_answers import omit_answered_savings
 from advisor.actions.problems import Problem, ProblemKind, iter_problem_lists
@@ -28,7 +28,7 @@ from advisor.session import Session
 from advisor.tui.problems.details import needs_confirmation, render_background, render_change
 from advisor.tui.problems.rows import build_problem_rows
 from advisor.tui.problems.rule_text import render_rule_text
-from advisor.tui.screens.export_rows import build_addon_row, build_departure_row
+from advisor.tui.screens.export_rows import build_addon_row, build_tool_row
 from advisor.tui.widgets.suggestions import _render_table
 from tests.support.new_design import build_answers
 from tests.unit.recommend.sessions import answer, get_context, preview
@@ -152,11 +152,12 @@ def test_an_edit_of_a_preset_is_not_offered_back_as_a_saving():
 
 
 @pytest.mark.slow
-def test_export_says_in_words_what_an_answer_adds():
+def test_export_says_in_words_what_a_tool_and_an_add_on_change():
     session = open_suggestion(suggest("production", 10)[1]["Self-managed with kops"])
-    (departure,) = session.list_departures()
-    row = build_departure_row(departure, preview(session, "control-plane", True))
-    assert re.fullmatch(r"\$2\d\d more", row.value.plain)
+    tool = ToolOption(
+        "eksctl", describe_target("eksctl"), row=preview(session, "control-plane", True)
+    )
+    row = build_tool_row(tool, None, chosen=False)
     assert re.search(r"Also changes .{,200} and \d+ other settings", row.about.plain)
     for addon in build_addon_checklist(session.design, session.catalog).optional:
         assert "{" not in build_addon_row(addon).about.plain

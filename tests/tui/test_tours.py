@@ -118,7 +118,7 @@ async def test_export_of_a_new_cluster(start, screens):
     async with start("dev", (100, 30)) as tour:
         await tour.press("4")
         export = tour.app.screen.query_one(ExportView)
-        for section in ("tool", "departures", "addons"):
+        for section in ("tool", "addons"):
             export.action_reveal(section)
             await tour.press("down")
             if section == "addons":

@@ -68,7 +68,12 @@ class User:
 
     async def enter_backup_bucket_and_git_url(self):
         await self.enter("acme-backups", then="The repository that Argo")
-        await self.enter("https://git.acme.test/apps", then="─ Export ─")
+        await self.enter("https://git.acme.test/apps", then="⏎ Write")
+
+    async def enter_name_and_folder(self, name, folder, *, then):
+        await self.press("tab", then="─ Cluster name ─")
+        await self.enter(name, then="Enter a folder")
+        await self.enter(str(folder), then=then)
 
     async def run(self, action, *, then):
         """Run an action that has no key, as the search does."""
@@ -80,14 +85,11 @@ class User:
         self.app.screen.query_one("#export").select(row_id)
         return await self.press("enter", then=then)
 
-    async def write_export(self, folder, name=None):
+    async def write_export(self, folder):
         assert "placeholder" not in await wait_for_screen(
             self.pilot, lambda text: "placeholder" not in text
         )
-        await self.press("w", then="Name the cluster" if name else "Export for")
-        if name:
-            await self.enter(name, then="Export for")
-        await self.enter(str(folder), then="Written")
+        await self.press("w", then="✓ Wrote")
         written = "\n".join(file.read_text() for file in folder.rglob("*") if file.is_file())
         assert PLACEHOLDER.findall(written) == []
         return written
@@ -121,14 +123,14 @@ def start(wizard, catalog, rules):
 async def test_kops_in_three_azs_with_own_buckets(start, tmp_path):
     async with start("ha-kops") as user:
         await user.press("4", then="Fill in 6 placeholders")
-        await user.choose("placeholders", then="in which kops keeps")
-        await user.enter("acme", then="expected an S3 URI")
-        await user.enter("s3://acme-state", then="CIDRs that may connect")
+        await user.enter_name_and_folder("prod-kops", tmp_path / "out", then="in which kops keeps")
+        await user.enter("Acme", then="expected an S3 URI")
+        await user.enter("acme-state", then="CIDRs that may connect")
         await user.enter(OFFICE, then=ASKS_DOMAIN)
         await user.enter(DOMAIN, then="bucket that publishes")
         await user.enter("s3://acme-oidc", then=ASKS_BACKUP_BUCKET)
         await user.enter_backup_bucket_and_git_url()
-        written = await user.write_export(tmp_path / "out", name="prod-kops")
+        written = await user.write_export(tmp_path / "out")
     assert "configBase: s3://acme-state/prod-kops" in written
     assert all(f"zone: eu-central-1{letter}" in written for letter in "abc")
     assert presets.load("ha-kops").title not in written
@@ -148,7 +150,9 @@ async def test_five_external_etcd_members_in_cloudformation_compared_with_kops(
         await user.enter("prod-ext", then="prod-ext    Design")
         await user.press("escape 4", then="open problems")
         await user.press("", then="Not meant for production")
-        await user.choose("placeholders", then="CIDRs that may connect")
+        await user.enter_name_and_folder(
+            "prod-ext", tmp_path / "out", then="CIDRs that may connect"
+        )
         await user.enter(OFFICE, then=ASKS_DOMAIN)
         await user.enter(DOMAIN, then="bucket that publishes")
         await user.enter("s3://acme-oidc", then=ASKS_BACKUP_BUCKET)
@@ -183,11 +187,13 @@ async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_pat
         await user.press("down " * 6, then="Pods select these nodes")
         await user.enter("workload=gpu", then="1 x g5.xlarge")
         await user.run("view('export')", then="Fill in 4 placeholders")
-        await user.choose("placeholders", then="CIDRs that may connect")
+        await user.enter_name_and_folder(
+            "prod-eks", tmp_path / "out", then="CIDRs that may connect"
+        )
         await user.enter(OFFICE, then=ASKS_DOMAIN)
         await user.enter(DOMAIN, then=ASKS_BACKUP_BUCKET)
         await user.enter_backup_bucket_and_git_url()
-        written = await user.write_export(tmp_path / "out", name="prod-eks")
+        written = await user.write_export(tmp_path / "out")
         assert user.design.nodes.pools[1].instance_types == ("g5.xlarge",)
     for expected in ("eksctl.io/", VPC, "subnet-0123456789abcdef6", "key: nvidia.com/gpu"):
         assert expected in written

@@ -210,13 +210,14 @@ def format_apply_steps(
     creation = format_apply_command(update.export, folder, "--create")
     if steps := list_apply_steps(update, folder):
         yield from screen.wrap("To apply this to a running cluster:", Style.BOLD)
-    elif creation and _awaits_creation(update):
+    elif creation and awaits_creation(update):
         yield from (*screen.wrap("To create the cluster:", Style.BOLD), "")
         steps = (creation,)
     yield from format_steps(steps, screen.wrap)
 
 
-def _awaits_creation(update: FolderUpdate) -> bool:
+def awaits_creation(update: FolderUpdate) -> bool:
+    """Return whether nothing shows that the folder's cluster was created."""
     design = update.export.design
     if design is None or update.new_cluster_reasons:
         return False

@@ -1,4 +1,4 @@
-"""The Export page: what to do next with the design, and the rest in folded sections."""
+"""The Export page: its form, what to do next with the design, and the rest in folded sections."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, ClassVar, Final
 
 from textual import work as in_background
+from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.content import Content
 
@@ -19,8 +20,8 @@ from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
 from advisor.formats.exporting.folder import README
+from advisor.formats.steps.lines import Command, Heading
 from advisor.formats.writing import targets
-from advisor.recommend.answers import get_question
 from advisor.report.layout.text import format_count
 from advisor.report.wording.departures import describe_departure_cost, title_departure
 from advisor.session import Session
@@ -29,19 +30,23 @@ from advisor.tui.background import BackgroundSearch, Finished, Result, run_in_th
 from advisor.tui.base_app import BaseApp
 from advisor.tui.command_steps import copy_block
 from advisor.tui.messages import JumpWanted, ProblemsCounted, ViewChosen
-from advisor.tui.placeholders import Placeholder, list_placeholders
-from advisor.tui.questions import build_question
+from advisor.tui.placeholders import SUBNETS, Placeholder, list_placeholders
 from advisor.tui.screens import export_rows as rows
 from advisor.tui.screens import export_sections as sections
 from advisor.tui.screens import export_writing
 from advisor.tui.screens.dialogs import confirm
 from advisor.tui.screens.export_comparisons import AddonEffects, Comparisons, DesignComparer
+from advisor.tui.screens.export_form import ExportForm
 from advisor.tui.screens.export_preview import ExportPreview, build_export_preview
 from advisor.tui.screens.export_sections import Section
-from advisor.tui.screens.export_steps import describe_script, iter_step_rows, preview_steps
+from advisor.tui.screens.export_steps import (
+    describe_script,
+    find_apply_command,
+    iter_step_rows,
+    preview_steps,
+)
 from advisor.tui.screens.irreversible_rows import build_irreversible_section
-from advisor.tui.screens.placeholder_form import fill_placeholders
-from advisor.tui.screens.prompts import prompt_for_answer
+from advisor.tui.screens.prompts import prompt_for_subnets
 from advisor.tui.theme import DONE, ERROR, MUTED, SUCCESS, WARNING
 from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.row_page import PageRow, RowPage, Source, build_heading
@@ -83,21 +88,31 @@ class _Review:
 
 
 class ExportView(RowPage):
-    """The first row writes the files. After that, the steps that deploy them follow it."""
+    """The cursor starts on the row that writes the files, where no input takes a key as text."""
 
+    SCOPED_CSS = False
+    DEFAULT_CSS = """
+    #export.-with-form ExportForm { display: block; }
+    #export.-with-form #requirements { display: none; }
+    .-vast.-high #export.-with-form #requirements { display: block; }
+    /* A low terminal has room for the form, or for the whole list with its previews. */
+    .-tall #export.-with-form ExportForm { display: none; }
+    .-tall #export.-with-form.-at-form ExportForm { display: block; }
+    .-tall #export.-at-form .page-about { height: 100%; }
+    .-tall #export.-at-form .page-results, .-tall #export.-at-form .page-source { display: none; }
+    .-enlarged #export.-with-form.-reading ExportForm { display: none; }
+    """
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("w", "write", "Write", id="export.write"),
+        Binding("tab", "fill", "Fill in the form", key_display="Tab", id="export.fill"),
+        Binding("up", "enter_form", show=False, priority=True),
         Binding("space", "switch", "Toggle", show=False, id="question.switch"),
         Binding("shift+tab", "screen.back", "Back", key_display="⇧Tab", id="question.previous"),
-        declare_action("fill", "Fill in the placeholders", "export.fill"),
         declare_action("copy", "Copy the preview", "export.copy"),
         declare_action("accept_all", "Accept all recommendations", "export.accept_all"),
         declare_action("reveal('tool')", "Choose the export tool", "export.tool"),
         declare_action(
             "reveal('irreversible')", "List irreversible answers", "export.irreversible"
-        ),
-        declare_action(
-            "reveal('departures')", "List answers that are not as recommended", "export.answers"
         ),
         declare_action("reveal('addons')", "Choose add-ons", "export.addons"),
         declare_action("reveal('files')", "Preview the exported files", "export.files"),
@@ -115,6 +130,13 @@ class ExportView(RowPage):
         self._has_files = asyncio.Event()
         self._wanted_row = ""
         """The row to select once the files are prepared."""
+        self.form = ExportForm(work)
+        self._has_form = False
+
+    def compose(self) -> ComposeResult:
+        """Put the form above the list and its panes."""
+        yield self.form
+        yield from super().compose()
 
     def on_mount(self) -> None:
         """Prepare the files after the page is painted."""
@@ -122,13 +144,17 @@ class ExportView(RowPage):
 
     @property
     def is_preparing(self) -> bool:
-        """Whether the rows for the open design are still to come."""
+        """Whether keys must wait for the rows of the open design. The form needs no rows."""
+        return self._lacks_files and self.form.focused_field is None
+
+    @property
+    def _lacks_files(self) -> bool:
         return not self._has_files.is_set()
 
     @property
     def is_complete(self) -> bool:
         """Whether all comparisons for the rows on the page have arrived."""
-        return self._review.comparisons.departures is not None and not self._lacks_addon_effects
+        return bool(self._review.comparisons.tools) and not self._lacks_addon_effects
 
     @property
     def _lacks_addon_effects(self) -> bool:
@@ -179,6 +205,7 @@ class ExportView(RowPage):
             self.rows = []
         review.export = export
         self._has_files.set()
+        self._show_form()
         self._draw()
         if self._wanted_row:
             self.select(self._wanted_row)
@@ -189,7 +216,7 @@ class ExportView(RowPage):
 
     async def _wait_for_files(self) -> None:
         self.show()  # an edit may not have been drawn yet
-        while self.is_preparing:
+        while self._lacks_files:
             assert isinstance(self.app, BaseApp)
             async with self.app.hold_input():
                 await self._has_files.wait()
@@ -210,7 +237,7 @@ class ExportView(RowPage):
 
     def _start_comparisons(self) -> None:
         review, offer = self._review, self._opening.offer
-        if self._search is not None or self.is_preparing or self.is_complete or review.failure:
+        if self._search is not None or self._lacks_files or self.is_complete or review.failure:
             return
         # After an edit, the session has another design than the review until `show` is called.
         if not self.display or review.evaluation is not self._work.quick_evaluation:
@@ -220,9 +247,8 @@ class ExportView(RowPage):
         lacks_addon_effects = self._lacks_addon_effects
 
         def compare() -> Iterator[tuple[_Review, Comparisons | AddonEffects]]:
-            if review.comparisons.departures is None:
-                for found in comparer.iter_comparisons(review.evaluation, offer):
-                    yield review, found
+            if not review.comparisons.tools:
+                yield review, comparer.compare(review.evaluation, offer)
             if lacks_addon_effects:
                 yield review, comparer.preview_addons(review.addons)
 
@@ -245,7 +271,7 @@ class ExportView(RowPage):
         elif not isinstance(found, Comparisons):
             review.record = found
             self.draw_panes()
-        elif review.comparisons.departures is None:  # a stopped search can have completed them
+        elif not review.comparisons.tools:  # a stopped search can have completed them
             review.comparisons = found
             self.post_message(ProblemsCounted(review.evaluation, found.problems))
             self._draw()
@@ -257,10 +283,93 @@ class ExportView(RowPage):
             self._review.failure = event.problem.message
             self._draw()
 
+    # --- the form --------------------------------------------------------------------------------
+
+    def _show_form(self) -> None:
+        """An edit of the cluster's own files has no name, no folder and no example values."""
+        export = self._review.export
+        if not export.is_edit:
+            self.form.show(export.ready.export if export.ready else None, self._review.placeholders)
+        self._has_form = not export.is_edit and bool(self.form.fields)
+        label = tool_choice.describe_target(self._review.target).label
+        self.form.border_title = Content(f"Files for {label}")
+
+    def _render_status(self) -> Content:
+        outcome = self._review.outcome
+        if outcome is None:
+            return self._render_reminder() or Content.styled("Writing deploys nothing.", MUTED)
+        done = f"{DONE} Wrote {outcome.output}" if outcome.output else outcome.status
+        lead = Content.assemble((done, f"bold {SUCCESS}"), ("  Nothing was deployed.", MUTED))
+        command, reminder = Content(), self._render_reminder()
+        if text := find_apply_command(outcome.steps):
+            case = "Then run" if reminder else "Next, run"
+            if outcome.cases:
+                case = f"For {outcome.cases[0][0]}, run"
+            command = Content.assemble(f"  {case} ", (text, "bold $text-primary"))
+        return rows.join_lines(lead, reminder, command)
+
+    def draw_panes(self) -> None:
+        """Explain the focused input, or else the current row."""
+        super().draw_panes()
+        row, field = self.current_row, self.form.focused_field if self._has_form else None
+        if field is not None:
+            self.explain(field.title, Content(field.about))
+            self.remove_class("-reading")
+        is_browsing = row is not None and row.id not in (_WRITE, _FINISH)
+        self.set_class(self._has_form, "-with-form")
+        self.set_class(self._has_form and not is_browsing, "-at-form")
+
+    def on_descendant_focus(self) -> None:
+        """Follow the focus. The form leads to the first row, so the cursor waits there."""
+        if self.form.focused_field is not None:
+            self._select_first_row()
+        self.draw_panes()
+
+    def _select_first_row(self) -> None:
+        if self.rows and self.current_row is not self.rows[0]:
+            self.select(self.rows[0].id)
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        """Leave Tab and Up to the form or the list, except where they lead into the form."""
+        if action not in ("fill", "enter_form"):
+            return True
+        if action == "fill" and self._lacks_files:
+            return True
+        if not self._has_form or self.form.focused_field is not None:
+            return False
+        return action == "fill" or (self.current_row is self.rows[0] and self._frame.display)
+
+    def action_enter_form(self) -> None:
+        """Go to the input above the first row."""
+        self.form.focus_field(self.form.fields[-1])
+
+    @in_background()
+    async def action_fill(self) -> None:
+        """Go to the first input. After a write, go to the first value that is still an example."""
+        await self._wait_for_files()
+        if not self._has_form:
+            return
+        self._select_first_row()
+        fields = self.form.fields
+        examples = [field for field in fields if field.is_example and self._review.outcome]
+        self.form.focus_field((examples or fields)[0])
+
+    def on_export_form_left(self, event: ExportForm.Left) -> None:
+        """Continue with the row that writes."""
+        event.stop()
+        self.show()  # from here on, keys wait for the files with the new values
+        self.screen.set_focus(self._list)
+
+    def on_export_form_folder_changed(self, event: ExportForm.FolderChanged) -> None:
+        """Offer to write to the new folder."""
+        event.stop()
+        self._review.outcome = None
+        self._draw()
+
     # --- rows ------------------------------------------------------------------------------------
 
     def _draw(self) -> None:
-        if self.is_preparing:  # earlier rows stay, so that the cursor keeps its place
+        if self._lacks_files:  # earlier rows stay, so that the cursor keeps its place
             waiting = PageRow(_WRITE, Content.styled(_PREPARING.title, MUTED), title="Export")
             listed = [row._replace(action=None, preview=None) for row in self.rows or [waiting]]
             self.show_rows(Content("Export"), listed, self._review.evaluation)
@@ -275,7 +384,7 @@ class ExportView(RowPage):
         lead = [first]
         if finish := self._build_finish_row(first):
             lead.insert(0 if self._opening.export_output else 1, finish)
-        summary = sections.summarize_tool(review.target, review.comparisons)
+        summary = sections.summarize_tool(review.target, review.comparisons, review.failure)
         tool = self._fold(Section(summary, self._iter_tool_rows))
         details = [row for section in self._iter_detail_sections() for row in self._fold(section)]
         # The tool is the last decision before a write, and a detail after it.
@@ -287,6 +396,7 @@ class ExportView(RowPage):
             *_add_heading("Details", details),
         ]
         self.default_source = review.export.main
+        self.form.show_status(self._render_status())
         self.show_rows(Content("Export"), listed, review.evaluation)
 
     def _fold(self, section: Section) -> list[PageRow]:
@@ -298,10 +408,6 @@ class ExportView(RowPage):
 
     def _iter_detail_sections(self) -> Iterator[Section]:
         review, export = self._review, self._review.export
-        yield Section(
-            sections.summarize_answers(review.comparisons, review.failure),
-            self._iter_departure_rows if review.comparisons.departures else None,
-        )
         if not export.is_edit:
             yield Section(sections.summarize_addons(review.addons), self._iter_addon_rows)
         if export.files:
@@ -310,14 +416,15 @@ class ExportView(RowPage):
             yield Section(sections.summarize_reports(_REPORTS.values()), self._iter_report_rows)
 
     def _render_reminder(self) -> Content:
-        left = len(self._placeholder_paths)
-        text = f"✎ Fill in {format_count(left, 'placeholder')} before you deploy."
+        left = sum(bool(placeholder.path) for placeholder in self._review.placeholders)
+        when = "and write again before you deploy" if self._review.outcome else "before you deploy"
+        text = f"✎ Fill in {format_count(left, 'placeholder')} {when}."
         return Content.styled(text if left else "", WARNING)
 
     def _build_write_row(self) -> PageRow:
         review = self._review
         export, advice = review.export, review.comparisons.advice
-        lines: list[Content | str] = [export.about, self._render_reminder()]
+        lines: list[Content | str] = [export.about]
         if advice is not None and advice.target == review.target and not export.is_edit:
             lines.append(rows.render_star(advice.reason))
         action: tuple[str, Callable[[], object]] | None
@@ -341,8 +448,11 @@ class ExportView(RowPage):
     ) -> PageRow:
         """Build the row that says what was written, and leads to whatever comes next."""
         action: tuple[str, Callable[[], object]]
-        if self._placeholder_paths:
+        command = self._find_only_command()
+        if any(placeholder.fits_a_line for placeholder in self._review.placeholders):
             action = ("fill in", self.action_fill)
+        elif command:
+            action = ("copy the command", partial(copy_block, self.app, command, "the command"))
         elif first := next((row.id for row in steps if row.id), ""):
             action = ("next step", partial(self.select, first))
         elif self._review.export.files:
@@ -350,15 +460,28 @@ class ExportView(RowPage):
         else:
             action = ("go to Problems", partial(self.post_message, ViewChosen("problems")))
         status = Content.styled(outcome.status, SUCCESS)
-        script = describe_script(outcome.steps)
+        if command:
+            about = [line for line in outcome.steps if not isinstance(line, Command | Heading)]
+            source = None
+        else:
+            about = [describe_script(outcome.steps)]
+            source = partial(preview_steps, outcome.steps, outcome.guide) if outcome.steps else None
         return PageRow(
             _WRITE,
             Content.styled(f"{DONE} {outcome.headline}", f"bold {SUCCESS}"),
             title=outcome.headline,
-            about=rows.join_lines(status, self._render_reminder(), script, *outcome.notes),
+            about=rows.join_lines(status, *about, *outcome.notes),
             action=action,
-            source=partial(preview_steps, outcome.steps, outcome.guide) if outcome.steps else None,
+            source=source,
         )
+
+    def _find_only_command(self) -> str:
+        """Return the command that the form shows after a write, if there is no other to list."""
+        outcome = self._review.outcome
+        if outcome is None or outcome.cases[1:] or not self._has_form:
+            return ""
+        commands = [line for line in outcome.steps if isinstance(line, Command)]
+        return "" if commands[1:] else find_apply_command(commands)
 
     def _list_step_rows(self) -> list[PageRow]:
         """The steps of an edit stay, because those of the next edit start from their result."""
@@ -367,6 +490,8 @@ class ExportView(RowPage):
             f" of write {number}" * bool(rollouts[1:]): steps
             for number, steps in enumerate(rollouts, 1)
         }
+        if self._find_only_command():
+            outcome = None
         if outcome is not None and outcome.cases:
             writes |= {f" for {name}": steps for name, steps in outcome.cases}
         elif outcome is not None and outcome.steps not in rollouts:
@@ -433,13 +558,12 @@ class ExportView(RowPage):
             yield rows.build_text_row(title, label, notes[0], notes)
         if ready and ready.export.design and is_self_managed_stack(ready.export.design):
             yield rows.build_learning_stack_row()
-        if review.placeholders:
-            row = rows.build_placeholder_row(review.placeholders)
-            yield (
-                row._replace(action=("fill in", self.action_fill))
-                if self._placeholder_paths
-                else row
-            )
+        for placeholder in review.placeholders:
+            row = rows.build_placeholder_row(placeholder)
+            if placeholder.path == SUBNETS:
+                yield row._replace(action=("fill in", self._fill_subnets))
+            elif not placeholder.fits_a_line:
+                yield row
         if problems := rows.build_problems_row(review.comparisons.problems, review.evaluation):
             show = partial(self.post_message, ViewChosen("problems"))
             yield problems._replace(action=("go to Problems", show))
@@ -450,23 +574,6 @@ class ExportView(RowPage):
                 design, lambda path: self.post_message(JumpWanted(path))
             ):
                 yield from self._fold(section)
-
-    def _iter_departure_rows(self) -> Iterator[PageRow]:
-        departures = self._review.comparisons.departures or ()
-        for departure, effect in departures:
-            decision, pool, _, advice, _ = departure
-            answer = partial(self._answer, decision, advice.value, pool, effect.edit)
-            yield rows.build_departure_row(departure, effect)._replace(
-                action=(f"take {advice.label}", answer)
-            )
-        if departures[1:]:
-            yield PageRow(
-                "accept-all",
-                Content("  Accept all recommendations"),
-                title="Accept all recommendations",
-                about=Content("You see all changes before they are applied."),
-                action=("list the changes", self.action_accept_all),
-            )
 
     def _iter_addon_rows(self) -> Iterator[PageRow]:
         review = self._review
@@ -512,7 +619,7 @@ class ExportView(RowPage):
     def select(self, row_id: str) -> None:
         """Move the cursor to ``row_id``, and open the section that has it."""
         is_listed = any(row.id == row_id for row in self.rows)
-        if self.is_preparing and not is_listed:
+        if self._lacks_files and not is_listed:
             self._wanted_row = row_id
         elif not is_listed:
             for summary, list_rows in self._sections:
@@ -578,21 +685,18 @@ class ExportView(RowPage):
         if row.is_fold or row.id.startswith(("addon-", "tool-")):
             row.action[1]()
 
-    @property
-    def _placeholder_paths(self) -> list[str]:
-        return [placeholder.path for placeholder in self._review.placeholders if placeholder.path]
-
     @in_background(exclusive=True, group="dialog")
-    async def action_fill(self) -> None:
-        """Open the form with all placeholders."""
-        await self._wait_for_files()
-        await fill_placeholders(
-            self.app, self._work, self._opening.catalog, self._placeholder_paths
-        )
+    async def _fill_subnets(self) -> None:
+        await prompt_for_subnets(self.app, self._work, self._opening.catalog)
 
     @in_background(exclusive=True, group="dialog")
     async def action_accept_all(self) -> None:
         """List what following every recommendation changes, and apply it as one edit."""
+        try:
+            await self._work.settle_folder()
+        except AdvisorError as problem:
+            self.notify(describe_rejection(problem), severity="warning", markup=False)
+            return
         accepted = await self._work.compute(Session.find_best_design)
         lines = [
             f"{title_departure(step)}: {step.recommendation.label} "
@@ -609,26 +713,26 @@ class ExportView(RowPage):
 
     # --- writing ---------------------------------------------------------------------------------
 
-    async def _ask_for_name(self) -> bool:
-        """Ask for the cluster's name if it has none yet. Return False if the user cancels."""
-        design = self._work.design
-        if not self._work.needs_name:
+    def _submit_form(self) -> bool:
+        """Take the form's values, with the name that it shows. Return False if one is invalid."""
+        if not self._has_form:
             return True
-        question = build_question(get_question("name"), design, self._opening.catalog, None, None)
-        question = replace(question, title="Name the cluster")
-        self._work.is_name_confirmed = await prompt_for_answer(self.app, self._work, question)
-        return self._work.is_name_confirmed
+        self._select_first_row()
+        if not self.form.apply_fields():
+            return False
+        self._work.is_name_confirmed = True
+        return True
 
-    @in_background(exclusive=True, group="dialog")
-    async def _finish(self) -> None:
-        if await self._ask_for_name():
+    def _finish(self) -> None:
+        if self._submit_form():
             self.app.call_later(self.app.run_action, "leave")
 
     @in_background(exclusive=True, group="dialog")
     async def action_write(self) -> None:
-        """Ask for the cluster's name if it has none yet, and write the files."""
+        """Write the files with the values of the form."""
         app, work = self.app, self._work
-        if not await self._ask_for_name():
+        await self._wait_for_files()
+        if not self._submit_form():
             return
         await work.confirm_nodes()
         await self._wait_for_files()
@@ -637,14 +741,18 @@ class ExportView(RowPage):
             from advisor.tui.screens.write_back import write_to_source  # a new design needs none
 
             outcome = await write_to_source(app, work, export.ready)
+        elif export.ready is not None and app.is_web:
+            outcome = await export_writing.send_export(app, export.ready, work)
         elif export.ready is not None:
-            outcome = await export_writing.write_export(app, export.ready, work)
+            outcome = await export_writing.write_export(app, export.ready, self.form.output, work)
         self._show_outcome(outcome)
 
     def _show_outcome(self, outcome: export_writing.WriteOutcome | None) -> None:
         if outcome is not None:
             if self._review.export.is_edit:  # the diff is now against the written files
                 self._renew_review()
+            else:
+                self._show_form()
             self._review.outcome = outcome
             self.show()
         can_finish = outcome is not None and any(row.id == _FINISH for row in self.rows)
@@ -655,7 +763,10 @@ class ExportView(RowPage):
         """Copy the previewed file or commands."""
         await self._wait_for_files()
         row, outcome = self.current_row, self._review.outcome
-        if row and row.id in (_WRITE, _FINISH) and outcome and outcome.steps:
+        is_on_outcome = row is not None and row.id in (_WRITE, _FINISH)
+        if is_on_outcome and (command := self._find_only_command()):
+            copy_block(self.app, command, "the command")
+        elif is_on_outcome and outcome and outcome.steps:
             self.notify("Use the rows below, which copy one block of commands at a time.")
         elif source := row.source() if row and row.source else self.default_source:
             self.app.copy_to_clipboard(source.text)

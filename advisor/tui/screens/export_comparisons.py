@@ -1,33 +1,30 @@
-"""Compares a design with other tools, add-ons and answers, for the Export page."""
+"""Compares a design with other tools and add-ons, for the Export page."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from advisor.actions.export import tool_choice
 from advisor.actions.export.addon_checklist import AddonChecklist, AddonPrice, price_addon
-from advisor.actions.export.tool_choice import TOOL_QUESTION, ToolOption, ToolRecommendation
+from advisor.actions.export.tool_choice import ToolOption, ToolRecommendation
 from advisor.actions.problems import Problem, iter_problem_lists
 from advisor.actions.repair import FixProposer
 from advisor.formats.writing import targets
-from advisor.recommend.recommender import list_architecture_questions
 from advisor.savings import SavingsList
 from advisor.session import Session
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
-    from advisor.recommend import Departure, OptionRow
+    from advisor.recommend import OptionRow
 
 
 class Comparisons(NamedTuple):
-    """The comparisons that have arrived so far."""
+    """The other tools and the open problems. It is empty until they have arrived."""
 
     tools: Mapping[str, ToolOption] = {}
     advice: ToolRecommendation | None = None
     problems: Sequence[Problem] = ()
-    departures: Sequence[tuple[Departure, OptionRow]] | None = None
-    """None until all comparisons are complete."""
 
 
 class AddonEffects(NamedTuple):
@@ -43,15 +40,11 @@ class DesignComparer:
         self._session = session
         self._stop_if_cancelled = stop_if_cancelled
 
-    def iter_comparisons(
-        self, evaluation: Evaluation, offer: FixProposer | None
-    ) -> Iterator[Comparisons]:
-        """Yield the tools and problems, and then all. ``evaluation`` has the files' findings."""
+    def compare(self, evaluation: Evaluation, offer: FixProposer | None) -> Comparisons:
+        """Assess the tools and list the problems. ``evaluation`` has the files' findings."""
         tools = self._assess_tools()
         advice = tool_choice.recommend_tool([*tools.values()], self._session.evaluation)
-        found = Comparisons(tools, advice, self._list_problems(evaluation, offer))
-        yield found
-        yield found._replace(departures=self._list_departures())
+        return Comparisons(tools, advice, self._list_problems(evaluation, offer))
 
     def _assess_tools(self) -> dict[str, ToolOption]:
         tools = {}
@@ -81,14 +74,3 @@ class DesignComparer:
                 price = price_addon(addon, session.evaluation, session.evaluate)
                 effects[addon.title] = effect, price
         return AddonEffects(effects)
-
-    def _list_departures(self) -> list[tuple[Departure, OptionRow]]:
-        session, departures = self._session, []
-        for decision, pool in list_architecture_questions(session.design):
-            self._stop_if_cancelled()
-            if decision is TOOL_QUESTION:
-                continue
-            if departure := session.recommender.find_departure(session.design, decision, pool):
-                effect = session.preview(decision, departure.recommendation.value, pool)
-                departures.append((departure, effect))
-        return departures

@@ -15,10 +15,8 @@ from advisor.decisions.field_titles import name_field
 from advisor.formats.coverage import Coverage
 from advisor.formats.exporting.folder import list_approximations, list_manual_steps
 from advisor.recommend.recommender import list_architecture_questions
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import format_count, join_words
 from advisor.report.problems import name_problem
-from advisor.report.wording.departures import describe_extra_cost, title_departure
 from advisor.report.wording.scenarios import describe_unprotected
 from advisor.rules import Severity
 from advisor.tui.decision.consequences import gives_up_external_etcd, list_consequences
@@ -45,7 +43,7 @@ if TYPE_CHECKING:
     from advisor.actions.export.tool_choice import ToolOption, ToolRecommendation
     from advisor.evaluate import Evaluation
     from advisor.formats.writing import Export, ExportFile
-    from advisor.recommend import Departure, OptionRow
+    from advisor.recommend import OptionRow
     from advisor.tui.placeholders import Placeholder
 
 _MAX_CHANGES: Final = 2
@@ -72,9 +70,9 @@ def render_fold_mark(*, is_open: bool) -> Content:
     return Content.styled("- " if is_open else "+ ", MUTED)
 
 
-def _render_effect(row: OptionRow, *, lead: str = "") -> Content:
+def _render_effect(row: OptionRow) -> Content:
     """Render what an answer does to the cost, the findings and the other settings."""
-    cost = f"{lead}{row.cost_text}/month ({row.change_text or 'no change'})"
+    cost = f"{row.cost_text}/month ({row.change_text or 'no change'})"
     changes = _describe_dependent_changes(row)
     return join_lines(
         Content("  ").join([Content.styled(cost, "bold"), *list_consequences(row)]),
@@ -95,14 +93,6 @@ def _describe_dependent_changes(row: OptionRow) -> str:
     if others := len(changes) - len(named):
         named.append(format_count(others, "other setting"))
     return join_words(named) if named else ""
-
-
-def _describe_extra_cost(departure: Departure) -> str:
-    """A sign would not tell whether it is about the present answer or the recommended one."""
-    usd = departure.change_usd
-    if usd is None or not round(usd):
-        return describe_extra_cost(departure)
-    return f"{format_dollars(abs(usd))} {'more' if usd < 0 else 'less'}"
 
 
 def build_tool_row(tool: ToolOption, advice: ToolRecommendation | None, *, chosen: bool) -> PageRow:
@@ -133,25 +123,6 @@ def build_tool_row(tool: ToolOption, advice: ToolRecommendation | None, *, chose
         title=tool.option.label,
         about=join_lines(lead, _render_effect(row) if row else ""),
         preview=row.evaluation if row else None,
-    )
-
-
-def build_departure_row(departure: Departure, row: OptionRow) -> PageRow:
-    """Build the row of an answer that is not the recommended one, with its own extra cost."""
-    advice, title = departure.recommendation, title_departure(departure)
-    caution = "This needs a new cluster." if advice.needs_new_cluster else advice.caution
-    return PageRow(
-        f"departure-{departure.decision.id}-{departure.pool}",
-        Content.assemble(("≠ ", WARNING), title),
-        Content.styled(_describe_extra_cost(departure), MUTED),
-        departure.current_label,
-        f"{title}: {departure.current_label}",
-        about=join_lines(
-            render_star(f"{advice.label}. {advice.reason_to_change or advice.reason}"),
-            Content.styled(caution, WARNING),
-            _render_effect(row, lead=f"With {advice.label}: "),
-        ),
-        preview=row.evaluation,
     )
 
 
@@ -190,13 +161,11 @@ def build_blocked_addon_row(addon: OptionalAddon) -> PageRow:
     return row._replace(note="", value=Content.styled("not available", FAINT), about=about)
 
 
-def build_placeholder_row(placeholders: Sequence[Placeholder]) -> PageRow:
-    """Build one row for the values that are still examples. The form asks only for fields."""
-    count = sum(bool(placeholder.path) for placeholder in placeholders)
-    title = f"Fill in {format_count(count, 'placeholder')}" if count else "Set after exporting"
-    reasons = [f"{placeholder.title}: {placeholder.reason}" for placeholder in placeholders]
-    about = " · ".join(placeholder.title for placeholder in placeholders)
-    return build_text_row("placeholders", Content.assemble(("✎ ", WARNING), title), about, reasons)
+def build_placeholder_row(placeholder: Placeholder) -> PageRow:
+    """Build the row of a value that the form cannot take."""
+    label = Content.assemble(("✎ ", WARNING), placeholder.title)
+    row_id = f"placeholder-{placeholder.path or placeholder.title}"
+    return PageRow(row_id, label, title=placeholder.title, about=Content(placeholder.reason))
 
 
 def build_problems_row(problems: Sequence[Problem], evaluation: Evaluation) -> PageRow | None:

@@ -9,9 +9,8 @@ from textual.content import Content
 
 from advisor.actions.export.tool_choice import describe_target
 from advisor.report.layout.text import format_count, join_words
-from advisor.report.wording.departures import title_departure
 from advisor.tui.screens.export_rows import join_lines, render_fold_mark, render_star
-from advisor.tui.theme import ERROR, FAINT, MUTED, RECOMMENDED, SUCCESS, WARNING
+from advisor.tui.theme import ERROR, MUTED, RECOMMENDED, SUCCESS, WARNING
 from advisor.tui.widgets.row_page import PageRow
 
 if TYPE_CHECKING:
@@ -21,7 +20,6 @@ if TYPE_CHECKING:
 
 TOOL: Final = "tool"
 IRREVERSIBLE: Final = "irreversible"
-ANSWERS: Final = "departures"
 ADDONS: Final = "addons"
 FILES: Final = "files"
 REPORTS: Final = "reports"
@@ -53,36 +51,22 @@ def iter_section_rows(
         yield row._replace(label=Content("  ") + row.label)
 
 
-def summarize_tool(target: str, found: Comparisons) -> PageRow:
-    """Name the chosen tool, and the recommended one if it is another."""
+def summarize_tool(target: str, found: Comparisons, failure: str = "") -> PageRow:
+    """Name the chosen tool, and the recommended one. ``failure`` is why that is unknown."""
     option, advice, tool = describe_target(target), found.advice, found.tools.get(target)
     value = Content(option.label)
     if tool is not None and tool.obstacle:
         value = Content.styled(f"✖ {option.label}", ERROR)
     note, reason = "", Content()
-    if advice is not None and advice.target == target:
+    if failure:
+        note, reason = "▲ not compared ·", Content.styled(failure, WARNING)
+    elif advice is not None and advice.target == target:
         value += Content.styled(f" {RECOMMENDED}", SUCCESS)
     elif advice is not None:
         better = describe_target(advice.target).label
         note, reason = f"{RECOMMENDED} {better} ·", render_star(f"{better}. {advice.reason}")
     about = join_lines(option.full_tradeoff, reason)
     return PageRow(TOOL, Content("Tool"), value, note, f"Tool: {option.label}", about)
-
-
-def summarize_answers(found: Comparisons, failure: str) -> PageRow:
-    """Count the answers that are not the recommended ones. ``failure`` is why that is unknown."""
-    about = "This row compares your architecture answers with the recommendations."
-    if failure:
-        value, about = Content.styled("▲ not checked", WARNING), failure
-    elif found.departures is None:
-        value = Content.styled("checking…", FAINT)
-    elif found.departures:
-        value = Content.styled(f"{len(found.departures)} not as recommended", WARNING)
-        titles = [title_departure(departure) for departure, _ in found.departures]
-        about = f"These answers differ from the recommendation: {join_words(titles)}."
-    else:
-        value = Content.styled("all as recommended", MUTED)
-    return PageRow(ANSWERS, Content("Answers"), value, title="Answers", about=Content(about))
 
 
 def summarize_addons(addons: AddonChecklist) -> PageRow:

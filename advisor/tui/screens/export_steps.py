@@ -32,11 +32,16 @@ def preview_steps(steps: Sequence[str], guide: str) -> Source:
     return Source(title, "\n".join(format_steps(steps, _wrap_as_comment, indent="")), "shell")
 
 
+def find_apply_command(steps: Sequence[str]) -> str:
+    """Return the call of ``apply.sh`` with which ``steps`` start; empty if they have others."""
+    first = next((line for line in steps if isinstance(line, Command)), None)
+    return first if isinstance(first, ApplyCommand) else ""
+
+
 def describe_script(steps: Sequence[str]) -> str:
     """Name the script that runs ``steps``; empty if they are commands to paste."""
-    first = next((line for line in steps if isinstance(line, Command)), None)
-    if isinstance(first, ApplyCommand):
-        return f"Next, run {first}"
+    if command := find_apply_command(steps):
+        return f"Next, run {command}"
     listed = dropwhile(lambda line: not isinstance(line, ListedStep), steps)
     script = next((line for line in listed if isinstance(line, Command)), None)
     return f"To change the running cluster, run {script}" if script else ""

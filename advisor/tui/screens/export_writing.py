@@ -1,7 +1,8 @@
-"""Asks where to write an export or a report, and writes it to disk or sends it to the browser."""
+"""Writes an export or a report to disk, or sends it to the browser."""
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Iterable
 from functools import partial
 from pathlib import Path
@@ -36,6 +37,7 @@ from advisor.formats.steps.lines import Command
 from advisor.inputs.overlap import list_input_files
 from advisor.model.design import cluster_exists
 from advisor.report.changes.export_changes import (
+    awaits_creation,
     describe_changed_files,
     describe_changes,
     format_apply_command,
@@ -88,50 +90,72 @@ class WriteOutcome(NamedTuple):
     headline: str = "Files written"
     cases: tuple[tuple[str, tuple[str, ...]], ...] = ()
     """If the cluster may or may not exist, the name and steps of each case, the likelier first."""
+    output: str = ""
+    """The folder or the file of an export, as the user named it."""
+
+
+def suggest_output(work: OpenDesign, export: Export) -> str:
+    """Return the design's folder, or else a new path. The slash tells a folder from a file."""
+    if folder := work.storage.export_folder:
+        return f"{folder}/"
+    name = f"{work.design.name}-{export.target}"
+    return name + _get_suffix(export) if export.is_single_file else f"{name}/"
+
+
+def describe_output(export: Export) -> str:
+    """Explain what the path of an export decides."""
+    return (
+        "Enter a folder to get all files. For only the main file, enter a name like "
+        f"cluster{_get_suffix(export)}."
+    )
+
+
+def _get_suffix(export: Export) -> str:
+    return Path(export.file).suffix or ".yaml"
+
+
+async def send_export(app: App[Any], ready: ExportResult, work: OpenDesign) -> WriteOutcome | None:
+    """Send the export to the browser. Return None if the user cancels."""
+    if not await _plan_with_consent(app, work.original.build_export_request(), ready, None):
+        return None
+    export = ready.export
+    stem = f"{work.design.name}-{export.target}"
+    name, data = f"{stem}.zip", build_zip_archive(export)
+    if export.is_single_file:
+        name = stem + _get_suffix(export)
+        data = rename_main_file_in_commands(export, name).text.encode()
+    send_to_browser(app, name, data)
+    return WriteOutcome(f"Sent to your browser: {name}", headline=DOWNLOADED)
+
+
+async def write_export_elsewhere(
+    app: App[Any], ready: ExportResult, work: OpenDesign, source: Path | None
+) -> WriteOutcome | None:
+    """Prompt for a path, and write the export of an existing cluster, but never over ``source``."""
+    export = ready.export
+    title = f"Export for {describe_target(export.target).label}"
+    check = partial(check_output_path, source=source)
+    question = AskLine(title, describe_output(export), suggest_output(work, export), check)
+    if (output := await app.push_screen_wait(question)) is None:
+        return None
+    return await write_export(app, ready, output, work, is_deployed=source is not None)
 
 
 async def write_export(
-    app: App[Any], ready: ExportResult, work: OpenDesign, *, source: Path | None = None
+    app: App[Any], ready: ExportResult, output: str, work: OpenDesign, *, is_deployed: bool = False
 ) -> WriteOutcome | None:
-    """Prompt for a path and write the export. Return None if nothing was written.
+    """Write the export to a file or a folder. Return None if nothing was written.
 
-    ``source`` is the file of an existing cluster. It is never replaced by an export, and the
-    cluster gets no commands, because they would create it.
+    A cluster that ``is_deployed`` gets no commands that would create it.
     """
-    export, name = ready.export, work.design.name
-    suggested, ending = f"{name}-{export.target}", Path(export.file).suffix or ".yaml"
-    if app.is_web:
-        if not await _plan_with_consent(app, work.original.build_export_request(), ready, None):
-            return None
-        name, data = f"{suggested}.zip", build_zip_archive(export)
-        if export.is_single_file:
-            name = f"{suggested}{ending}"
-            data = rename_main_file_in_commands(export, name).text.encode()
-        send_to_browser(app, name, data)
-        return WriteOutcome(f"Sent to your browser: {name}", headline=DOWNLOADED)
-    path = await _prompt_for_output_path(
-        app,
-        f"Export for {describe_target(export.target).label}",
-        f"Enter a folder to get all files. For only the main file, enter a name like "
-        f"cluster{ending}.",
-        work.storage.export_folder
-        or (f"{suggested}{ending}" if export.is_single_file else suggested),
-        source,
-    )
-    if path is None:
-        return None
-    return await write_export_to(app, ready, path, work, is_deployed=source is not None)
-
-
-async def write_export_to(
-    app: App[Any], ready: ExportResult, path: Path, work: OpenDesign, *, is_deployed: bool
-) -> WriteOutcome | None:
-    """Write the export to a file or a folder. Return None if nothing was written."""
     export, request = ready.export, work.original.build_export_request()
+    expanded = os.path.expanduser(output)  # noqa: PTH111 - a Path drops the final slash
+    path = Path(expanded)
+    is_uncreated = work.storage.is_creation_answered and not cluster_exists(work.design)
     notes: list[str] = []
     update: FolderUpdate | None = None
     try:
-        match await _plan_with_consent(app, request, ready, path):
+        match await _plan_with_consent(app, request, ready, expanded):
             case WriteBackExport(write_back=write_back):
                 return await _edit_same_cluster(app, work, write_back, request.store)
             case FolderExport(folder=planned):
@@ -148,16 +172,21 @@ async def write_export_to(
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot write the export", problem)
         return None
-    folder = update is not None
-    commands = () if is_deployed else _list_next_commands(export, path, folder=folder)
-    cases = _list_cases(update, path, commands, work.design, request.catalog) if update else ()
+    commands = () if is_deployed else _list_next_commands(export, path, folder=update is not None)
+    cases: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    if update and not is_uncreated:
+        cases = _list_cases(update, path, commands, work.design, request.catalog)
     if cases:
         name, steps = cases[0]
         commands = (f"For {name}:", *steps)
+    elif update and not (awaits_creation(update) or update.new_cluster_reasons):
+        plan = format_apply_command(export, path, "--plan")
+        commands = ("List any steps that earlier exports have left pending.", plan) if plan else ()
     if update:
         work.storage.note_next_steps(commands)
-    guide = str(path / README) if folder else path.name
-    return WriteOutcome(f"✓ Written: {path.absolute()}", tuple(notes), commands, guide, cases=cases)
+    guide = str(path / README) if update else path.name
+    status = f"✓ Written: {path.absolute()}"
+    return WriteOutcome(status, tuple(notes), commands, guide, cases=cases, output=output)
 
 
 def _list_cases(
@@ -210,10 +239,10 @@ async def _edit_same_cluster(
 
 
 async def _plan_with_consent(
-    app: App[Any], request: ExportRequest, ready: ExportResult, path: Path | None
+    app: App[Any], request: ExportRequest, ready: ExportResult, output: str | None
 ) -> ExportPlan | None:
     """Plan the export, and ask about each obstacle. Return None if the user cancels."""
-    overrides, output, is_accepted = Override.NOTHING, str(path) if path else None, True
+    overrides, is_accepted = Override.NOTHING, True
     while is_accepted:
         try:
             plan = plan_export(
@@ -223,8 +252,8 @@ async def _plan_with_consent(
             is_accepted = await _accepts_other_cluster(app, conflict)
             overrides |= Override.OTHER_CLUSTER
         except (FolderEditsError, EditedFilesError) as conflict:
-            assert path is not None, "only a folder has edits"
-            is_accepted = await accepts_replacing_edits(app, conflict, path)
+            assert output is not None, "only a folder has edits"
+            is_accepted = await accepts_replacing_edits(app, conflict, Path(output))
             overrides |= Override.FOLDER_EDITS
         else:
             if isinstance(plan, FileExport) and Override.OTHER_CLUSTER not in overrides:
@@ -278,9 +307,10 @@ async def write_page(
     if app.is_web:
         send_to_browser(app, suggested, (await _render_page(app, noun, render)).encode())
         return WriteOutcome(f"Sent to your browser: {suggested}")
-    path = await _prompt_for_output_path(app, f"Write the {noun}", "Enter a file name.", suggested)
-    if path is None:
+    question = AskLine(f"Write the {noun}", "Enter a file name.", suggested, check_output_path)
+    if (answer := await app.push_screen_wait(question)) is None:
         return None
+    path = Path(answer).expanduser()
     try:
         reject_input(path, inputs)
         if not await _accepts_existing_file(app, path):
@@ -321,16 +351,6 @@ def _list_next_commands(export: Export, path: Path, *, folder: bool) -> tuple[st
     )
 
 
-async def _prompt_for_output_path(
-    app: App[Any], title: str, text: str, suggested: str, source: Path | None = None
-) -> Path | None:
-    """Prompt for an output path. Return None if cancelled."""
-    answer = await app.push_screen_wait(
-        AskLine(title, text, suggested, partial(check_output_path, source=source))
-    )
-    return None if answer is None else Path(answer).expanduser()
-
-
 async def _accepts_errors(app: App[Any], ready: ExportResult) -> bool:
     text = f'See the {format_count(len(ready.refused), "error")} under "Before you deploy".'
     return await confirm(app, f"{ready.refusal}.", text, "Write anyway")
@@ -338,8 +358,13 @@ async def _accepts_errors(app: App[Any], ready: ExportResult) -> bool:
 
 def check_output_path(text: str, source: Path | None = None) -> None:
     """Raise ``StorageError`` if the parent folder does not exist, or the path is ``source``."""
-    path = Path(text).expanduser()
-    if source is not None and path.resolve() == source.resolve():
+    try:
+        path = Path(text).expanduser()
+        is_source = path.exists() and source is not None and path.resolve() == source.resolve()
+    except (OSError, RuntimeError) as error:  # such as a name that is too long, or ~nobody-here
+        reason = error.strerror if isinstance(error, OSError) else "Unknown home folder"
+        raise StorageError(f"Cannot use this path: {reason}.", hint="Choose another.") from None
+    if is_source:
         raise StorageError("This is the cluster's own file.", hint="Choose Apply to change it.")
     if not path.parent.is_dir():
         raise StorageError(f"Folder {path.parent} does not exist.", hint="Choose another folder.")

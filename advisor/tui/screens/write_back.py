@@ -25,8 +25,9 @@ from advisor.tui.screens.export_writing import (
     UNCHANGED,
     WriteOutcome,
     check_output_path,
+    send_export,
     write_export,
-    write_export_to,
+    write_export_elsewhere,
 )
 from advisor.tui.screens.files import send_to_browser
 from advisor.tui.screens.write_dialog import WriteDialog
@@ -50,13 +51,13 @@ async def write_to_source(
     assert source is not None, "the design was imported"
     try:
         if app.is_web:
-            return await write_export(app, ready, work) if ready else _send_diff(app, work)
+            return await send_export(app, ready, work) if ready else _send_diff(app, work)
         if not (work.cluster or source.is_located):
             if (path := await _ask_for_source(app, work, may_be_new=ready is not None)) is None:
                 return None
             source = source.at(path)
             if ready and not (path.exists() and _defines_cluster(work, source)):
-                return await write_export_to(app, ready, path, work, is_deployed=True)
+                return await write_export(app, ready, str(path), work, is_deployed=True)
         return await _confirm_and_write(app, work, source, offers_export=bool(ready))
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot write your changes", problem)
@@ -126,7 +127,7 @@ async def _confirm_and_write(
             ready := (await build_export_preview(work, source.format)).ready
         ):
             own = write_back.edit.before.input.path
-            return await write_export(app, ready, work, source=own)
+            return await write_export_elsewhere(app, ready, work, own)
         if answer != "apply":
             break
         notes = tuple(list_write_warnings(write_back))

@@ -199,8 +199,7 @@ class RowPage(Horizontal):
         """Explain and preview the current row."""
         if (row := self.current_row) is None:
             return
-        self._text.update(row.about)
-        self._about.border_title = Content(row.title)
+        self.explain(row.title, row.about)
         if self.enter_label != self._shown_label:
             self._shown_label = self.enter_label
             self.refresh_bindings()
@@ -212,6 +211,11 @@ class RowPage(Horizontal):
         if source is not None and source != self._previewed:
             self._previewed, self._source.border_title = source, Content(source.title)
             self._source.show(source.text, source.language)
+
+    def explain(self, title: str, text: Content) -> None:
+        """Show ``text`` in the pane beside the list."""
+        self._text.update(text)
+        self._about.border_title = Content(title)
 
     def _draw_architecture(self, shown: Evaluation) -> None:
         current, known = self._evaluation, self._pictured
