@@ -418,8 +418,10 @@ class ProblemsView(Vertical):
 
     @in_background()
     async def _commit_fix_after_export(self, row: ProblemRow, fix: ProblemFix) -> None:
+        before = self._work.design
         try:
-            if await self._work.settle_folder():
+            await self._work.settle_folder()
+            if self._work.design is not before:
                 edit = await self._work.compute(lambda session: session.prepare_changes(fix.values))
                 fix = replace(fix, edit=edit)
         except AdvisorError as error:
