@@ -184,8 +184,8 @@ def list_start_items(
         row = StartItem(StartItemKind.FOLD, f"{verb} {count}", note, key=key)
         return [row, *(replace(item, is_nested=True) for item in items if key in opened)]
 
-    own = [_build_cluster_item(each, newest) for each in clusters if not each.is_sample]
-    samples = [_build_cluster_item(each, newest) for each in clusters if each.is_sample]
+    own = _build_cluster_items([each for each in clusters if not each.is_sample], newest)
+    samples = _build_cluster_items([each for each in clusters if each.is_sample], newest)
     built_in = [StartItem(StartItemKind.PRESET, n, presets.summary(n)[0]) for n in presets.names()]
     old = [item for item in built_in if item.name[0].isdigit()]  # named after their year
     deleted = [StartItem(StartItemKind.DELETED, name, "") for name in store.list_deleted_names()]
@@ -247,6 +247,14 @@ def _get_recovery_name(recovery: RecoveredDesign) -> str:
         return "a new design"
 
 
+def _build_cluster_items(
+    clusters: Sequence[LocalCluster], saved: Sequence[DesignListEntry]
+) -> list[StartItem]:
+    """Several files of an exported folder can lead to its one design."""
+    items = (_build_cluster_item(cluster, saved) for cluster in clusters)
+    return list({item.id: item for item in items}.values())
+
+
 def _build_cluster_item(cluster: LocalCluster, saved: Sequence[DesignListEntry]) -> StartItem:
     source = cluster.source
     export_of = next(
@@ -256,7 +264,7 @@ def _build_cluster_item(cluster: LocalCluster, saved: Sequence[DesignListEntry])
     if isinstance(source, AdvisorError):
         note = f"✖ {source.message.splitlines()[0]}"
     elif export_of and source.saved:
-        return _build_folder_item(cluster, source, source.saved.path.parent, saved)
+        return _build_folder_item(source, source.saved.path.parent, saved)
     elif export_of:
         note = f"export of {export_of}, {printable(source.name, 200)}"
     else:
@@ -269,7 +277,7 @@ def _build_cluster_item(cluster: LocalCluster, saved: Sequence[DesignListEntry])
 
 
 def _build_folder_item(
-    cluster: LocalCluster, source: LoadedDesign, folder: Path, saved: Sequence[DesignListEntry]
+    source: LoadedDesign, folder: Path, saved: Sequence[DesignListEntry]
 ) -> StartItem:
     from advisor.model.folder_design import is_same_cluster  # needs the engine
 
@@ -279,7 +287,7 @@ def _build_folder_item(
         printable(source.design.name, 200),
         "this folder" if folder == Path() else f"{format_path(folder)}/",
         source=source,
-        key=cluster.place,
+        key=f"{folder}/",
         folder=folder,
         copies=tuple(copies),
     )

@@ -135,7 +135,7 @@ def test_the_start_screen_lists_the_cluster_once_and_folds_its_copy(design, save
     def list_items(*arguments):
         return list_start_items(store, RecoveryStore(store.root), datetime.now(UTC), *arguments)
 
-    items = list_items([cluster])
+    items = list_items([cluster, cluster._replace(place="out/standby.yaml")])
     assert [(item.name, item.note) for item in items[:2]] == [
         ("shop", "out/"),
         ("Show 1 saved copy", "shop differs from its folder"),

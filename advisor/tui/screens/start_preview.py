@@ -11,7 +11,7 @@ from textual.widgets import Static
 
 from advisor.errors import AdvisorError
 from advisor.inputs import LoadedDesign
-from advisor.model.design import Design, is_imported
+from advisor.model.design import is_imported
 from advisor.model.text import printable
 from advisor.model.unknown_inputs import qualify_name
 from advisor.report.layout.amounts import format_dollars
