@@ -12,6 +12,7 @@ import signal
 import sys
 import textwrap
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
 from typing import TYPE_CHECKING, Any, ClassVar, Final
 
 from textual import events
@@ -44,6 +45,7 @@ if TYPE_CHECKING:
     from textual.dom import DOMNode
     from textual.screen import Screen
 
+    from advisor.actions.linked_folder import LinkedFolder
     from advisor.inputs import LoadedDesign
     from advisor.tui.messages import DesignWanted, JumpWanted
     from advisor.tui.open_design import OpenDesign
@@ -255,6 +257,7 @@ class AdvisorApp(StartingApp):
         from advisor.tui.screens.design import DesignScreen
 
         self.work = work
+        work.ask_whether_created = partial(self._ask_whether_created, work)
         work.announce_defaults()
         self._rollouts.append((work.design.name, work.original.rollouts))
         work.changed.subscribe(self, self._schedule_autosave)
@@ -263,6 +266,11 @@ class AdvisorApp(StartingApp):
     def _show_requested_design(self, work: OpenDesign) -> None:
         self._show_design(work)
         self.run_worker(self._offer_newer_folder(work), group="dialog", exclusive=True)
+
+    async def _ask_whether_created(self, work: OpenDesign, folder: LinkedFolder) -> bool:
+        from advisor.tui.screens.folder_questions import ask_whether_created
+
+        return await ask_whether_created(self, work, folder)
 
     async def _offer_newer_folder(self, work: OpenDesign) -> None:
         folder = work.storage.find_folder() if work.is_saved else None

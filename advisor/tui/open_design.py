@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
@@ -72,6 +73,8 @@ class OpenDesign(DesignEdits):
             self, opening, digest, recovered, lambda: self.original.source
         )
         self.original = OriginalFiles(self, opening, self.storage)
+        self.ask_whether_created: Callable[[LinkedFolder], Awaitable[bool]] | None = None
+        """Set by the app that shows the design. It raises ``AdvisorError`` if cancelled."""
 
     @classmethod
     def from_source(
@@ -190,11 +193,10 @@ class OpenDesign(DesignEdits):
         Raises:
             AdvisorError: The user has cancelled, or the folder's design cannot be evaluated.
         """
-        if (folder := self.find_unsettled_folder()) is None:
+        folder = self.find_unsettled_folder()
+        if folder is None or self.ask_whether_created is None:
             return False
-        from advisor.tui.screens.folder_questions import ask_whether_created  # rarely needed
-
-        is_created = await ask_whether_created(self._owner.app, self, folder)
+        is_created = await self.ask_whether_created(folder)
         if is_created:
             self.continue_in_folder(folder)
             self.session.amend(update_origin(self.design, exists=True))

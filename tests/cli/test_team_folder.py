@@ -391,8 +391,7 @@ def test_a_saved_design_that_has_the_edit_too_is_exported(team):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(target=["kops"])
-@pytest.mark.parametrize("target", TARGETS)
+@pytest.mark.parametrize("target", ["kops", "terraform"])
 def test_a_fresh_export_has_no_finding_that_its_design_lacks(team, target):
     design = propose(team, "--tool", target)
     team.start(target, design)

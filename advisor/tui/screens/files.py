@@ -57,6 +57,12 @@ async def save_as(app: App[Any], work: OpenDesign, title: str = "Save the design
     return await _save_to(app, work, reference)
 
 
+async def ensure_original(app: App[Any], work: OpenDesign) -> bool:
+    """Save a design that exists only in the wizard, before it is copied. False if cancelled."""
+    has_original = work.origin or work.made_from
+    return bool(has_original or await save_as(app, work, "Save the original first"))
+
+
 async def confirm_close(app: App[Any], work: OpenDesign | None) -> bool:
     """Prompt to save or discard unsaved changes. Return False if the user cancels."""
     if work is None or work.is_saved:

@@ -49,19 +49,13 @@ async def duplicate_saved(
     return _announce_copy(app, name)
 
 
-async def ensure_original(app: App[Any], work: OpenDesign) -> bool:
-    """Save a design that exists only in the wizard, before it is copied. False if cancelled."""
-    from advisor.tui.screens.files import save_as  # not needed for the start screen
-
-    has_original = work.origin or work.made_from
-    return bool(has_original or await save_as(app, work, "Save the original first"))
-
-
 async def duplicate_open(
     app: App[Any], designs: SavedDesigns, opening: WizardContext, work: OpenDesign
 ) -> str | None:
     """Save the open design under another name with any unsaved changes, or add an environment."""
-    from advisor.tui.screens.sibling_form import CopyOrSiblingForm, derive_sibling  # slow to import
+    # The start screen needs neither module.
+    from advisor.tui.screens.files import ensure_original
+    from advisor.tui.screens.sibling_form import CopyOrSiblingForm, derive_sibling
 
     if not await ensure_original(app, work):
         return None

@@ -17,7 +17,7 @@ from advisor.recommend.confirmation import confirm_nodes
 from advisor.recommend.context import DerivationContext
 from advisor.report.wording.siblings import describe_sibling, describe_unanswered_questions
 from advisor.tui.screens.dialogs import Ask, AskLine, DialogChoice, FormDialog
-from advisor.tui.screens.saved_designs import ensure_original
+from advisor.tui.screens.files import ensure_original
 from advisor.tui.theme import MUTED
 
 if TYPE_CHECKING:
