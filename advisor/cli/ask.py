@@ -59,8 +59,9 @@ if TYPE_CHECKING:
     "answers",
     multiple=True,
     metavar="ID[:GROUP]=VALUE",
-    help="Set an answer and hold it fixed. Repeatable. ID can also be a field path, and values are "
-    "as in the design file.",
+    help="Set an answer and hold it fixed. Repeatable. ID can also be a title from the wizard, a "
+    "synonym such as masters, azs or etcd, or a field path. VALUE is an option's label, or as in "
+    "the design file.",
 )
 @click.option(
     "--recommended",
@@ -114,7 +115,8 @@ def ask(
 
     You can pipe in answers, one per line. If the input ends early or you press Ctrl+C, the answers
     so far are saved. Scripts should prefer --answer, which does not depend on the order of the
-    questions. An unknown ID or value exits with 2 and lists the valid ones.
+    questions. An unknown ID or value exits with 2 and lists the closest questions or the valid
+    values. Nothing is applied by a guess.
     """
     from advisor.cli.dialogue import Dialogue, DialogueOutcome
     from advisor.inputs import InputKind
@@ -143,7 +145,7 @@ def ask(
         takes_newest_version=is_preset,
         at=common.at,
         kept_reference=None
-        if is_preset or recommended or "runs" in dict(pairs)
+        if is_preset or recommended or any(_find_question_id(key) == "runs" for key, _ in pairs)
         else target.reference,
     )
     is_adapted = bool(region or workload or files) and adapted != initial
@@ -346,15 +348,23 @@ def _enter_vpc(
     session: Session, selection: VpcSelection, pairs: list[tuple[str, str]]
 ) -> list[tuple[str, str]]:
     """Move the design into the VPC, and return the answers with its connected networks added."""
+    from advisor.decisions import list_offered_options
+    from advisor.decisions.typed_values import find_option
+    from advisor.recommend.answers import get_question
+
     vpc = selection.vpc
     session.move_into_vpc(selection.build_answers())
     completed = []
     for key, text in pairs:
-        if key in ("region", "placement.region"):
-            vpc.require_region(text)
-        if key in ("vpc", "network.vpc_id") and text != vpc.id:
+        question = _find_question_id(key)
+        if question == "region":
+            decision = get_question(question)
+            regions = list_offered_options(decision, session.design, session.catalog)
+            region = find_option(decision, regions, text)
+            vpc.require_region(region.value if region else text)
+        if question == "vpc" and text != vpc.id:
             raise click.UsageError(f"--answer {key} contradicts {vpc.id}. Use --vpc-id instead.")
-        if key in ("peer-ranges", "network.peer_cidrs"):
+        if question == "peer-ranges":
             typed = text.strip("[] ").replace(",", " ").split()
             completed.append((key, ",".join(dict.fromkeys((*typed, *vpc.routed_cidrs)))))
         else:
@@ -546,6 +556,13 @@ def _print_newer_choice(session: Session, reference: str) -> None:
         if (newer := session.find_newer_choice()) and newer.applied:
             total = format_monthly_total(session.evaluate(newer.design).bill)
             print_status(describe_newer_choice(newer.applied, total, reference))
+
+
+def _find_question_id(key: str) -> str | None:
+    from advisor.decisions.question_names import find_question
+
+    question = find_question(key)
+    return question.id if question else None
 
 
 def _split_answer(answer: str) -> tuple[str, str]:

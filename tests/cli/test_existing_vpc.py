@@ -85,6 +85,7 @@ def test_custom_networking_follows_the_pod_subnets(run, tmp_path):
 def test_chosen_subnets_and_typed_networks_are_used(run):
     choice = ("--subnet", f"{subnet_id(31)},{subnet_id(22)}=private")
     options = ("--vpc-file", "-", "--no-input", "--answer", "peer-ranges=10.7.0.0/16", *choice)
+    options += ("--answer", "region=Virginia")
     run("ask", "eks-standard", "--name", "a", *options, stdin=format_replies(build_replies()))
     network = DesignStore().load("a").design.network
     assert [subnet.id for subnet in network.subnets] == [subnet_id(31), subnet_id(22)]
@@ -105,6 +106,8 @@ def test_chosen_subnets_and_typed_networks_are_used(run):
         ("propose --vpc-file - --load -", "both --load and --vpc-file"),
         ("ask --vpc-file -", "requires --no-input"),
         ("ask --no-input --answer vpc=vpc-0b", "contradicts"),
+        ("ask --no-input --answer vpc-id=vpc-0b", "contradicts"),
+        ("ask --no-input --answer aws-region=Ireland", "its subnets are in us-east-1"),
     ],
 )
 def test_a_contradiction_is_named(run, tmp_path, arguments, expected):
