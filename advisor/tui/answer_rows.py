@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from enum import IntEnum
-from typing import TYPE_CHECKING, Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple, TypeVar
 
 from advisor import decisions
 from advisor.actions.problem_order import ProblemKind
@@ -17,6 +18,8 @@ from advisor.tui.step_questions import STEP_TITLES
 if TYPE_CHECKING:
     from advisor.recommend.main_answers import MainAnswer
     from advisor.tui.problem_marks import ProblemMark
+
+_T = TypeVar("_T")
 
 _SHOWN_WITH: Final = {"zones": "zone-count"}
 """The questions off the route that a main answer stands for."""
@@ -129,10 +132,11 @@ def list_answer_rows(
     ``advanced_steps`` get a row for their advanced questions. It is empty while those are hidden.
     """
     by_screen = {answer.title: answer for answer in answers}
+    marks_by_section = _group_by_section((each.section, each) for each in marks)
+    open_sections = _group_by_section((find_section(q, opened.step), q) for q in opened.questions)
     rows: list[AnswerRow] = []
     for section in _SECTIONS:
-        own_marks = [each for each in marks if each.section == section]
-        questions = [q for q in opened.questions if find_section(q, opened.step) == section]
+        own_marks, questions = marks_by_section[section], open_sections[section]
         if answer := by_screen.get(section.screen):
             head = AnswerRow(section, answer.title, answer.text, _select_mark(own_marks))
             rows += _unfold_main_answer(head, questions, own_marks, opened.current)
@@ -150,6 +154,13 @@ def list_answer_rows(
     return [*rows, AnswerRow(None, "More", "Advanced questions", _select_mark(hidden))]
 
 
+def _group_by_section(pairs: Iterable[tuple[Section, _T]]) -> defaultdict[Section, list[_T]]:
+    groups: defaultdict[Section, list[_T]] = defaultdict(list)
+    for section, member in pairs:
+        groups[section].append(member)
+    return groups
+
+
 def _unfold_main_answer(
     head: AnswerRow,
     questions: Sequence[WizardQuestion],
@@ -157,9 +168,9 @@ def _unfold_main_answer(
     current: WizardQuestion | None,
 ) -> list[AnswerRow]:
     """The main answer stands for the first question of its screen."""
-    if current is None or current.key not in (question.key for question in questions):
+    keys = [question.key for question in questions]
+    if current is None or head.section is None or current.key not in keys:
         return [head]
-    assert head.section is not None
     first, *others = questions
     head = head._replace(key=first.key, is_current=first.key == current.key)
     return [head, *(_build_nested_row(head.section, each, marks, current) for each in others)]

@@ -20,7 +20,7 @@ from typing import Final, TypeVar
 from textual import events
 from textual.app import App
 from textual.css.query import NoMatches
-from textual.dom import DOMNode
+from textual.dom import DOMNode, NoScreen
 from textual.message import Message
 from textual.reactive import var
 from textual.timer import Timer
@@ -194,7 +194,7 @@ class BaseApp(App[R]):
     # upgrade changes them.
 
     def _handle_exception(self, error: Exception) -> None:
-        if self.return_value is not None and isinstance(error, MountError | NoMatches):
+        if self.return_value is not None and isinstance(error, MountError | NoMatches | NoScreen):
             return  # Textual mounts no widget while the app exits, but timers and screens go on
         if self.crash is None:
             self.crash = error.error if isinstance(error, WorkerFailed) else error  # type: ignore[assignment]

@@ -222,7 +222,7 @@ def list_goal_forms(evaluation: Evaluation) -> list[Content]:
     for count in range(len(brief) - 1, 0, -1):
         symbol, style = _rate_goal(requirements[count], evaluation)
         rest = Content.styled(f"{symbol} {len(brief) - count} more", style)
-        forms.append(Content("  ").join([*brief[:count], rest]))
+        forms += (Content("  ").join([*named[:count], rest]) for named in (full, brief))
     if requirements[1:] and requirements[1].met:  # the first is the worst, and no other is missed
         forms.append(brief[0])
     return forms

@@ -76,7 +76,7 @@ async def test_roles_are_added_edited_and_removed(start):
 @pytest.mark.slow
 async def test_oidc_leads_to_its_provider_and_every_key_is_text(start, store):
     async with start("authentication") as user:
-        assert "▸   OIDC issuer URL" in await user.choose("oidc")
+        assert "What is the OIDC issuer URL?" in await user.choose("oidc")
         await user.enter("https://login.example.com")
         await user.enter("007")
         await user.press("tab tab")

@@ -49,7 +49,8 @@ def test_the_name_and_the_status(status, width, expected):
     [
         (54, "$N/month ✖ Budget $900 ✓ AZ outage ✓ 1 more"),
         (47, "$N/month ✖ Budget ✓ AZ outage ✓ 1 more"),
-        (46, "$N/month ✖ Budget ✓ 2 more"),
+        (46, "$N/month ✖ Budget $900 ✓ 2 more"),
+        (38, "$N/month ✖ Budget ✓ 2 more"),
         (33, "$N/month ✖ Budget"),
         (23, "$N/mo ✖ Budget"),
         (20, "$N/mo ✖ Goals"),

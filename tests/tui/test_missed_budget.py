@@ -27,5 +27,6 @@ async def test_each_change_is_previewed_and_enter_applies_one(wizard):
         await app.work.answer(get_question("budget"), 1100)
         await app.work.answer(get_question("pods"), 100)
         await user.wait_for("To meet the budget: fit the budget again")
-        await user.press("pageup enter", then="✓ Budget $1,100")
+        await user.press("pageup enter", then="▲ Budget")  # it is met at typical Spot prices
+        assert app.work.evaluation.bill.total <= 1100
         assert app.work.design.workload.pods == 100

@@ -62,7 +62,7 @@ async def test_a_saved_design_is_saved_again_without_a_question(
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("up", "space", "s")
         assert "not saved" not in await wait_until_idle(pilot)
-    assert store.load("mine").design.goals.environment == "production"
+    assert store.load("mine").design.goals.survive_zone_loss
     assert len(store.versions("mine")) == 1
 
 

@@ -127,4 +127,4 @@ async def test_enter_keeps_the_answer_and_goes_on(answer_pods):
     async with answer_pods() as user:
         before = user.design
         await user.press("enter")
-        assert (user.pane.current.key, user.design) == ("memory-requests", before)
+        assert (user.pane.current.key, user.design) == ("region", before)

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
+from functools import lru_cache
 from typing import ClassVar, Final
 
 from textual import events, on
 from textual.binding import Binding, BindingType
+from textual.cache import LRUCache
 from textual.content import Content
+from textual.strip import Strip
 from textual.widgets import OptionList
 from textual.widgets.option_list import Option
 
@@ -30,6 +33,7 @@ MARK_SYMBOLS: Final[Mapping[AnswerMark, tuple[str, str]]] = {
 _TITLE_WIDTH: Final = len(f"{CURSOR} ") + max(len(screen.title) for screen in ROUTE) + 1
 ANSWERS_OPEN: Final = "-answers-open"
 _MAX_ANSWER_LINES: Final = 4
+_CACHED_LINES: Final = 256
 _NESTING: Final = "  "
 
 
@@ -48,6 +52,9 @@ class AnswerList(OptionList):
         super().__init__(id="answers", compact=True)
         self.rows: Sequence[AnswerRow] = ()
         self._drawn: tuple[Sequence[AnswerRow], int] = ((), 0)
+        self._places: list[tuple[int, int]] = []
+        """For each line, the position of its row and its number within that row."""
+        self._strips: LRUCache[Hashable, Strip] = LRUCache(_CACHED_LINES)
 
     def show(self, rows: Sequence[AnswerRow]) -> None:
         """Draw ``rows``, with the cursor on the current one."""
@@ -79,8 +86,27 @@ class AnswerList(OptionList):
         if width <= 0 or not self.display or self._drawn == (self.rows, width):
             return
         self._drawn = self.rows, width
-        self.set_options(Option(render_answer_row(row, width)) for row in self.rows)
+        prompts = [render_answer_row(row, width) for row in self.rows]
+        self._places = [
+            (position, line)
+            for position, prompt in enumerate(prompts)
+            for line in range(prompt.plain.count("\n") + 1)
+        ]
+        self.set_options(map(Option, prompts))
         self._highlight_current()
+
+    def render_line(self, y: int) -> Strip:
+        """Reuse a line that is unchanged. Textual renders all again after each new question."""
+        (rows, width), number = self._drawn, y + self.scroll_offset.y
+        if self.mouse_hover or number >= len(self._places):
+            return super().render_line(y)
+        position, line = self._places[number]
+        if position == self.highlighted:  # its style depends on the focus
+            return super().render_line(y)
+        key = (rows[position], position, line, width, self.app.theme)
+        if (strip := self._strips.get(key)) is None:
+            strip = self._strips[key] = super().render_line(y)
+        return strip
 
     def on_option_list_option_highlighted(self, event: OptionList.OptionHighlighted) -> None:
         """Show the highlighted question."""
@@ -108,6 +134,7 @@ class AnswerList(OptionList):
             self.post_message(AnswerRowChosen(current, enter=True))
 
 
+@lru_cache(maxsize=_CACHED_LINES)
 def render_answer_row(row: AnswerRow, width: int) -> Content:
     """Render a row. The answers start in one column, and continue below if they need to."""
     cursor = Content.styled(CURSOR, KEY) if row.is_current else Content(" ")
