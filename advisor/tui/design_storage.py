@@ -25,6 +25,7 @@ from advisor.store.files import compute_digest, is_path, slugify_design_name
 from advisor.store.origins import find_design_folder, make_relative, save_original_file
 from advisor.store.recovery import Autosave, RecoveredDesign
 from advisor.tui import is_served_to_browser
+from advisor.tui.header_line import SaveAlert
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -89,7 +90,7 @@ class DesignStorage:
 
     @property
     def save_status(self) -> str:
-        """The status for the title bar while ``is_saved`` is true."""
+        """The status for the header while ``is_saved`` is true."""
         return (
             "saved"
             if self._work.origin
@@ -99,21 +100,21 @@ class DesignStorage:
         )
 
     @property
-    def alert(self) -> str:
-        """What the title bar warns of instead of ``save_status``, if anything."""
+    def alert(self) -> SaveAlert | None:
+        """What the header warns of instead of ``save_status``, if anything."""
         if self._work.cluster and self._work.cluster.fault:
-            return "files changed, not read"
+            return SaveAlert.UNREADABLE
         if self._work.cluster and self._work.cluster.conflicts:
-            return "conflict with the files"
+            return SaveAlert.CONFLICT
         if self._work.is_saved:
-            return ""
+            return None
         if self._work.cluster is None or self._work.origin:
-            return "not saved"
+            return SaveAlert.NOT_SAVED
         if self._work.cluster.has_preview:
             preview = self._work.cluster.preview
             if preview.unwritten and not (preview.written or preview.obstacle):
-                return "changes that the files cannot hold"
-        return "pending changes"
+                return SaveAlert.UNWRITABLE
+        return SaveAlert.PENDING
 
     def suggested_name(self) -> str:
         """Return the design's saved name, or suggest an unused one."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from enum import StrEnum
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from textual.content import Content
@@ -21,10 +22,25 @@ if TYPE_CHECKING:
 
 _CHANGED: Final = "$text-secondary"
 _ALERT: Final = "●"
-_USUAL_STATUS_WIDTH: Final = len(f"{_ALERT} pending changes")
+_USUAL_STATUS_WIDTH: Final = len(f"{_ALERT} not saved")
 _WIDTH_WITH_STATUS: Final = 110
 _FEWEST_FIGURE_COLUMNS: Final = len(" $10,000/mo  ✖ ")
 _GAP: Final = "  "
+
+
+class SaveAlert(StrEnum):
+    """Why the design on screen is not what is stored, in the header's words."""
+
+    NOT_SAVED = "not saved"
+    PENDING = "pending changes"
+    UNWRITABLE = "not writable to files"
+    CONFLICT = "conflict with the files"
+    UNREADABLE = "files changed, not read"
+
+    @property
+    def is_urgent(self) -> bool:
+        """Whether a narrow header needs these words more than the design's name."""
+        return self not in (SaveAlert.NOT_SAVED, SaveAlert.PENDING)
 
 
 class DesignStatus(NamedTuple):
@@ -33,10 +49,8 @@ class DesignStatus(NamedTuple):
     name: str = ""
     standing: str = ""
     """Such as "saved" or "preset"."""
-    alert: str = ""
-    """Such as "not saved". It replaces ``standing``."""
-    is_urgent: bool = False
-    """Whether the alert matters more than the name."""
+    alert: SaveAlert | None = None
+    """It replaces ``standing``."""
     platform: str = ""
 
 
@@ -58,7 +72,7 @@ def render_status(status: DesignStatus, width: int, tabs_width: int) -> Content:
         text = Content.styled(f"{_ALERT} {status.alert}", WARNING)
     if width >= _WIDTH_WITH_STATUS:
         text = text.pad_right(max(0, _USUAL_STATUS_WIDTH - text.cell_length)).pad_left(1)
-    elif not status.is_urgent or text.cell_length + 2 > room:
+    elif not (status.alert and status.alert.is_urgent) or text.cell_length + 2 > room:
         text = Content.styled(_ALERT if status.alert else " ", WARNING)
     name_width = room - text.cell_length - len("   ")
     if name_width < min(len(status.name), 4):

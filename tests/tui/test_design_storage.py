@@ -72,7 +72,7 @@ def test_a_preset_is_new_and_has_no_file(open_work, store):
     work = open_work("dev")
     storage = work.storage
     assert work.is_new
-    assert (storage.save_status, storage.alert) == ("preset", "")
+    assert (storage.save_status, storage.alert) == ("preset", None)
     assert (storage.design_file, storage.saved_file, work.loaded) == (None, None, None)
     assert storage.position_key == store.folder / "dev.unsaved"
     assert not storage.is_resumed
@@ -225,11 +225,11 @@ def test_an_export_into_the_folder_of_the_design_saves_it(open_work, store):
 @pytest.mark.slow
 def test_the_title_follows_the_edits_of_a_cluster(cluster):
     storage = cluster.storage
-    assert (storage.save_status, storage.alert) == ("imported", "")
+    assert (storage.save_status, storage.alert) == ("imported", None)
     assert not any((cluster.is_new, cluster.needs_name, storage.is_named_after_file))
     cluster.apply(MORE_PODS, "Pods")
     assert cluster.evaluation
-    assert storage.alert == "changes that the files cannot hold"
+    assert storage.alert == "not writable to files"
     cluster.apply(MORE_NODES, "Nodes")
     assert storage.alert == "pending changes"
     assert cluster.evaluation
@@ -261,7 +261,7 @@ def write_back(work):
 @pytest.mark.slow
 def test_a_written_cluster_has_nothing_left_to_save(cluster, store):
     write_back(cluster)
-    assert (cluster.storage.save_status, cluster.storage.alert) == ("written", "")
+    assert (cluster.storage.save_status, cluster.storage.alert) == ("written", None)
     assert len(cluster.original.rollouts) == 1
     assert store.names() == []
 

@@ -6,12 +6,18 @@ import pytest
 
 from advisor import presets
 from advisor.model import paths
-from advisor.tui.header_line import DesignStatus, HeaderFigures, render_figures, render_status
+from advisor.tui.header_line import (
+    DesignStatus,
+    HeaderFigures,
+    SaveAlert,
+    render_figures,
+    render_status,
+)
 from tests.tui.test_layout import require_zone_with_lone_databases
 
 TABS = 38
-UNSAVED = DesignStatus("my-cluster", "saved", "not saved")
-CONFLICT = DesignStatus("my-cluster", "imported", "conflict with the files", is_urgent=True)
+UNSAVED = DesignStatus("my-cluster", "saved", SaveAlert.NOT_SAVED)
+CONFLICT = DesignStatus("my-cluster", "imported", SaveAlert.CONFLICT)
 
 
 def read_figures(evaluation, width, platform="", **fields):
@@ -28,10 +34,11 @@ def over_budget(judge):
 @pytest.mark.parametrize(
     ("status", "width", "expected"),
     [
-        (UNSAVED, 110, " my-cluster  ● not saved       "),
-        (UNSAVED._replace(alert=""), 110, " my-cluster  saved             "),
+        (UNSAVED, 110, " my-cluster  ● not saved "),
+        (UNSAVED._replace(alert=None), 110, " my-cluster  saved       "),
+        (UNSAVED._replace(alert=SaveAlert.PENDING), 100, " my-cluster ● "),
         (UNSAVED, 109, " my-cluster ● "),
-        (UNSAVED._replace(alert=""), 80, " my-cluster   "),
+        (UNSAVED._replace(alert=None), 80, " my-cluster   "),
         (UNSAVED, 61, " my-… ● "),
         (UNSAVED, 60, " ● "),
         (DesignStatus("dev", "preset"), 60, " dev   "),

@@ -335,9 +335,7 @@ class DesignScreen(WizardScreen[None]):
         keeps_tool = design.provisioner.tool is self.work.opened.provisioner.tool
         about = format_platform_line(design, has_preset_tool=is_preset and keeps_tool)
         name = self.work.origin or qualify_name(design, "(name unknown)")
-        storage, cluster = self.work.storage, self.work.cluster
-        is_urgent = bool(cluster and (cluster.fault or cluster.conflicts))
-        status = DesignStatus(name, storage.save_status, storage.alert, is_urgent, about)
+        status = DesignStatus(name, self.work.storage.save_status, self.work.storage.alert, about)
         counts = render_problem_counts(self._decide.overview.problems)
         # The Problems view counts again after an edit, so its last figure does not flicker.
         if self._counted and (self._counted.evaluation is self.shown or self._problems):
