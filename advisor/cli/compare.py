@@ -45,8 +45,8 @@ _FORMATS = ("text", "json", "markdown", "html")
     "--format",
     "output_format",
     type=click.Choice(_FORMATS),
-    help="Output format. With --base, Markdown is one pull request comment. HTML is the decision "
-    "record of B, compared with A (default: based on the FILE extension, or text).",
+    help="Output format. With --base, Markdown is one pull request comment. HTML is a page with "
+    "the table and the diagrams (default: based on the FILE extension, or text).",
 )
 @click.option(
     "--line-items", is_flag=True, help="List the cost line items that B adds, removes or changes."
@@ -67,9 +67,9 @@ def compare(
 ) -> int:
     """Compare two or more designs, and say which one to choose.
 
-    The verdict is followed by why the costs differ, what the cheaper design risks, and a table of
-    the differences. No design wins if the workloads or requirements differ. Decisions that are
-    irreversible on a running cluster are marked with !.
+    The verdict is followed by a table of the totals, the goals and the answers that differ, and by
+    a sentence for each design. -v adds all other rows. No design wins if the workloads or
+    requirements differ. Decisions that are irreversible on a running cluster are marked with !.
 
     With --base REF, the arguments are one or more paths in a git repository. Each is compared with
     its version at REF, without changing the work tree. The output shows the change in cost and
@@ -83,9 +83,10 @@ def compare(
     output_format = choose_format(output_format, output, _FORMATS)
     if line_items and output_format not in ("text", "json"):
         raise click.UsageError("--line-items supports only --format text or json.")
-    if (line_items or output_format == "html") and (base is not None or len(designs) != 2):
-        option = "--line-items" if line_items else "HTML output"
-        raise click.UsageError(f"{option} requires exactly two designs, and no --base.")
+    if line_items and (base is not None or len(designs) != 2):
+        raise click.UsageError("--line-items requires exactly two designs, and no --base.")
+    if output_format == "html" and base is not None:
+        raise click.UsageError("--base supports only --format text, json or markdown.")
     common.protect_inputs(output, designs)
     with redirect_output(output):
         if base is not None:
@@ -94,11 +95,6 @@ def compare(
             )
         if line_items:
             print_line_item_changes(designs, output_format, common)
-        elif output_format == "html":
-            from advisor.cli.report import render_record
-
-            before, after = common.load_several(designs, one_each=True)
-            click.echo(render_record("html", after, before), nl=False)
         else:
             result = api.compare(common.load_several(designs))
             _print_comparison(result, output_format, verbose=verbose)
@@ -123,16 +119,23 @@ def print_line_item_changes(pair: Sequence[str], output_format: str, common: Com
 def _print_comparison(result: api.ComparisonResult, output_format: str, *, verbose: bool) -> None:
     from advisor.report.comparison import comparison_data, format_comparison_details
     from advisor.report.summary.comparison import render_comparison_markdown, summarize_comparison
+    from advisor.report.summary.comparison_table import ComparisonTable
 
     if output_format == "json":
         data = comparison_data(result.comparison, result.names, result.resized)
         write_json(data | input_data(*result.clusters))
     elif output_format == "markdown":
         click.echo(render_comparison_markdown(result), nl=False)
+    elif output_format == "html":
+        from advisor.report.record.comparison_page import render_comparison_page
+
+        table = ComparisonTable(result.comparison, result.names)
+        warnings = [text for cluster in result.clusters for text in cluster.warnings]
+        click.echo(render_comparison_page(table, warnings), nl=False)
     else:
-        screen = detect_screen()
-        summary = summarize_comparison(result, screen)
-        details = format_comparison_details(result.comparison, result.names, summary, screen)
+        screen, table = detect_screen(), ComparisonTable(result.comparison, result.names)
+        summary = summarize_comparison(result, table, screen)
+        details = format_comparison_details(table, summary, screen)
         print_report(append_details(summary, details if verbose else (), screen))
 
 

@@ -17,9 +17,7 @@ _FORMATS = ("html", "markdown")
 
 @click.command("report", short_help="Write an architecture decision record in HTML or Markdown.")
 @click.argument("design", type=DESIGN)
-@click.option(
-    "--against", type=DESIGN, hidden=True
-)  # the same as compare OTHER DESIGN -o FILE.html
+@click.option("--against", type=DESIGN, hidden=True)  # kept for scripts; `compare` replaces it
 @click.option(
     "--format",
     "output_format",
@@ -42,7 +40,7 @@ def report(
     cost, availability and decisions. An appendix holds alternatives, line items and manual steps.
 
     The HTML page is self-contained: it has no scripts and loads no external resources.
-    To include a comparison with another design, run `compare OTHER DESIGN -o review.html`.
+    For a page that compares designs, run `compare A B -o review.html`.
     """
     output_format = choose_format(output_format, output, _FORMATS)
     references = [design] if against is None else [design, against]

@@ -25,7 +25,7 @@ from advisor.model.derived_fields import (
     list_given_fields,
 )
 from advisor.model.design import Design
-from advisor.model.siblings import are_environments, are_siblings
+from advisor.model.siblings import are_siblings
 from advisor.model.unknown_inputs import WORKLOAD_SIZE_FIELDS, qualify_answer
 from advisor.model.vocabulary import PoolKind
 from advisor.model.zone_goals import CAPACITY_FIELD, get_zone_loss_capacity
@@ -171,8 +171,8 @@ def _check_transitions(
 
 
 def sum_environments(evaluations: Sequence[Evaluation]) -> CombinedCost | None:
-    """Return the cost of designs that run side by side; None if they are alternatives."""
-    if not are_environments([each.design for each in evaluations]):
+    """Return the cost of siblings, which run side by side; None for any other designs."""
+    if not are_siblings([each.design for each in evaluations]):
         return None
     bills = [each.bill for each in evaluations]
     return CombinedCost(
@@ -192,7 +192,7 @@ def find_decision_differences(designs: Sequence[Design]) -> tuple[DecisionDiffer
     for decision in decisions.registry():
         if decision.step is Step.REVIEW or decision.path == "name" or not decision.compared:
             continue
-        answers = tuple(_format_value(decision, design, _label_value) for design in designs)
+        answers = tuple(_format_value(decision, design, _identify_value) for design in designs)
         if len(set(answers)) > 1:
             is_restricted = any(is_irreversible(design, decision.path) for design in designs)
             has_two_answers = len({answer for answer in answers if answer}) > 1
@@ -289,6 +289,13 @@ def _label_value(decision: Decision, design: Design, path: str) -> str:
     if path == CAPACITY_FIELD:
         return decisions.label(path, get_zone_loss_capacity(design))
     return decisions.label(decision.path, paths.get(design, path))
+
+
+def _identify_value(decision: Decision, design: Design, path: str) -> str:
+    """Return the same text for every way to say "nothing": no value, no items or ``none``."""
+    if path != CAPACITY_FIELD and paths.get(design, path) in (None, (), {}, "", "none"):
+        return "none"
+    return _label_value(decision, design, path)
 
 
 def _label_known_value(decision: Decision, design: Design, path: str) -> str:

@@ -10,7 +10,7 @@ from advisor.cost.charges import Charge
 from advisor.cost.rates import PURCHASE_NAMES
 from advisor.cost_causes import causes
 from advisor.cost_causes.causes import Cause, Change, Instances, PurchaseMix, Reserve
-from advisor.model.sentences import format_count, join_words
+from advisor.model.sentences import format_count, join_words, lower_first_word
 
 _ZONE_WORDS: Final = {
     2: ("two", "half"),
@@ -90,6 +90,12 @@ def describe_causes(found: Sequence[Cause], name: str, baseline: str) -> str:
         texts.append(f"{'It' if subject == previous == name else subject} {predicate}.")
         previous = subject
     return " ".join(texts)
+
+
+def describe_cause_as_clause(cause: Cause, name: str, baseline: str) -> str:
+    """Return a cause as it continues a sentence about the design ``name``."""
+    subject, predicate = _describe_cause(cause, _Names(name, baseline))
+    return f"{'it' if subject == name else lower_first_word(subject)} {predicate}"
 
 
 def _describe_cause(cause: Cause, names: _Names) -> _Sentence:

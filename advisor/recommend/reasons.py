@@ -77,8 +77,19 @@ def explain_choice(
     )
     if rival.shortfall > winner.shortfall:  # an error that goes with it says less
         return _explain_goal(winner, rival, subject, opening)
-    sentence = f"{opening} would {_describe_problem(winner, rival)}."
+    sentence = f"{opening} would raise {_name_problem(winner, rival)}."
     return _lead_with_preference(winner, failed, sentence)
+
+
+def describe_advantage(winner: Candidate, rival: Candidate, test: Test | None) -> str:
+    """Return a clause that says why ``winner`` beats a ``rival`` that meets the same goals."""
+    if test is not None and test.preference is not None:
+        return test.preference.format_reason(winner.facts)
+    if test is not None and test.criterion is Criterion.OPERATIONS:
+        return f"it {_describe_less_work(winner, rival)}"
+    if rival.problems.keys() - winner.problems.keys():
+        return f"it avoids {_name_problem(winner, rival)}"
+    return f"it {_describe_merit(winner, {})}"
 
 
 def _saves(one: Candidate, other: Candidate) -> bool:
@@ -127,12 +138,12 @@ def _describe_less_work(winner: Candidate, rival: Candidate) -> str:
     return f"leaves you no {parts} to manage"
 
 
-def _describe_problem(winner: Candidate, rival: Candidate) -> str:
-    """Return the worst problem that only ``rival`` has, as in "raise the warning ..."."""
+def _name_problem(winner: Candidate, rival: Candidate) -> str:
+    """Return the worst problem that only ``rival`` has, as in "the warning ..."."""
     own = [finding for rule, finding in rival.problems.items() if rule not in winner.problems]
     worst = (own or [*rival.problems.values()])[0]
     kind = "error" if worst.severity is Severity.ERROR else "warning"
-    return f'raise the {kind} "{worst.title}"'
+    return f'the {kind} "{worst.title}"'
 
 
 def _explain_goal(winner: Candidate, rival: Candidate, subject: str, opening: str) -> str:

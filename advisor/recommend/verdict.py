@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from advisor.decisions.typed_values import format_answer
 from advisor.evaluate import Evaluation
-from advisor.model.design import Design, is_imported
+from advisor.model.design import Design
 from advisor.model.dollars import format_whole_dollars
 from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.siblings import are_siblings
@@ -27,8 +27,8 @@ from advisor.recommend.ordering import (
     find_best,
     find_runner_up,
 )
-from advisor.recommend.reasons import describe_cost, explain_choice
-from advisor.scenarios import ScenarioId
+from advisor.recommend.reasons import describe_advantage, describe_cost, explain_choice
+from advisor.scenarios import Outcome, ScenarioId
 
 _REQUIREMENTS: Final = {
     "environment": "environments",
@@ -58,8 +58,10 @@ class Verdict(NamedTuple):
     criterion: Criterion
     comparable: bool = True
     """False if the designs serve different workloads or requirements."""
-    follow_up: str = ""
-    """The reason as it reads after a sentence that names the winner."""
+    summary: str = ""
+    """The reason in a few words, as it reads after the winner's name and a colon."""
+    baseline: int = 0
+    """The index of the design to measure the others by: one of the best, or else the first."""
 
 
 def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) -> Verdict:
@@ -68,7 +70,7 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
     candidates = _build_candidates(evaluations, names)
     if len(candidates) == 1:
         reason = f"{candidates[0].name} is the only design."
-        return Verdict(0, reason, Criterion.EQUIVALENT, follow_up="It is the only design.")
+        return Verdict(0, reason, Criterion.EQUIVALENT, summary="the only design.")
     if are_siblings([evaluation.design for evaluation in evaluations]):
         return _decline("The designs are environments of one system, which run side by side.")
     if obstacle := _explain_different_needs(candidates):
@@ -84,33 +86,82 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
     rivals = [candidate for candidate in candidates if candidate is not winner]
     rival, test = find_runner_up(winner, rivals)
     if test is None:
-        return _describe_tie(winner, rival)
+        reason = _describe_tie(winner, rival)
+        if len(candidates) > 2:
+            reason += " No other design is better."
+        first = min(candidates.index(winner), candidates.index(rival))
+        return Verdict(None, reason, Criterion.EQUIVALENT, baseline=first)
     is_close = test.preference.is_minor if test.preference else test.criterion != "requirements"
     if is_close and (partial := _find_partial_total(winner, candidates)):
         reason = f"Part of the cost of {partial.name} has no price, so the totals do not compare."
         return Verdict(None, reason, Criterion.COST)
     conditions = [text for other in rivals if (text := _describe_other_need(winner, other))]
-    reason, follow_up = (
-        " ".join([_explain_win(winner, rival, test, subject), *conditions])
-        for subject in (winner.name, "It")
-    )
-    return Verdict(candidates.index(winner), reason, test.criterion, follow_up=follow_up)
+    reason = " ".join([_explain_win(winner, rival, test), *conditions])
+    summary = " ".join([f"{_summarize_win(winner, rivals)}.", *conditions])
+    position = candidates.index(winner)
+    return Verdict(position, reason, test.criterion, summary=summary, baseline=position)
 
 
-def _explain_win(winner: Candidate, rival: Candidate, test: Test, subject: str) -> str:
+def _summarize_win(winner: Candidate, rivals: Sequence[Candidate]) -> str:
+    """Say what sets the winner apart from all rivals. Price is a reason only where it is known."""
+    if winner.missed_goals or winner.exceeds_budget:
+        return "no design meets all requirements, and it comes closest"
+    fitting = [each for each in rivals if not (each.missed_goals or each.exceeds_budget)]
+    if not fitting:
+        return f"the only design that {_name_deciding_goal(rivals)}"
+    not_costlier = [each for each in fitting if not _is_cheaper(winner, each)]
+    if not_costlier:
+        rival, test = find_runner_up(winner, not_costlier)
+        if test is not None and _wins_by_third_zone(winner, rival, test):
+            return "an AZ outage takes a third of its nodes instead of half"
+        return describe_advantage(winner, rival, test)
+    if cheaper := [each for each in rivals if not _is_cheaper(winner, each)]:
+        return f"the cheapest design that {_name_deciding_goal(cheaper)}"
+    return "the cheapest design, and no other meets the requirements better"
+
+
+def _is_cheaper(one: Candidate, other: Candidate) -> bool:
+    if not one.evaluation.bill.omits_same_items(other.evaluation.bill):
+        return False
+    return (compute_cost_change(other.evaluation, one.evaluation).shown_usd or 0) < 0
+
+
+def _name_deciding_goal(losers: Sequence[Candidate]) -> str:
+    """Name the one goal that all of ``losers`` miss, if there is one."""
+    if all(_loses_zone(each) for each in losers):
+        return "survives an AZ outage"
+    if all(each.exceeds_budget for each in losers):
+        return "stays within the budget"
+    if all(any(goal.met is False for goal in each.requirements) for each in losers):
+        return "meets all requirements"
+    return "is known to meet all requirements"
+
+
+def _loses_zone(candidate: Candidate) -> bool:
+    result = candidate.evaluation.scenarios[ScenarioId.ZONE]
+    is_missed = any(goal.id == ScenarioId.ZONE for goal in candidate.missed_goals)
+    return is_missed and result.outcome in (Outcome.DOWN, Outcome.DEGRADED)
+
+
+def _wins_by_third_zone(winner: Candidate, rival: Candidate, test: Test) -> bool:
     """A third AZ is preferred even where two survive an outage, which the table then shows."""
     pair = (winner.evaluation, rival.evaluation)
-    if (
+    return (
         test.preference is not None
         and test.preference.id == _THREE_ZONES
         and [each.plan.facts["zone_count"] for each in pair] == [3, 2]
         and all(each.scenarios[ScenarioId.ZONE].survived for each in pair)
-    ):
+    )
+
+
+def _explain_win(winner: Candidate, rival: Candidate, test: Test) -> str:
+    if _wins_by_third_zone(winner, rival, test):
         return (
-            f"Both designs survive an AZ outage, but {winner.name} loses a third of its nodes "
-            f"instead of half. Choosing {rival.name} would {describe_cost(winner, rival)}."
+            f"{winner.name} and {rival.name} survive an AZ outage, but {winner.name} loses a third "
+            f"of its nodes instead of half. Choosing {rival.name} would "
+            f"{describe_cost(winner, rival)}."
         )
-    return explain_choice(winner, rival, test, subject, says_better=True)
+    return explain_choice(winner, rival, test, winner.name, says_better=True)
 
 
 def _build_candidates(evaluations: Sequence[Evaluation], names: Sequence[str]) -> list[Candidate]:
@@ -155,7 +206,7 @@ def _decline(reason: str) -> Verdict:
     return Verdict(None, reason, Criterion.KEEP, comparable=False)
 
 
-def _describe_tie(cheaper: Candidate, other: Candidate) -> Verdict:
+def _describe_tie(cheaper: Candidate, other: Candidate) -> str:
     change = compute_cost_change(other.evaluation, cheaper.evaluation)
     names = f"{cheaper.name} and {other.name}"
     if unknown := change.added if change.omits_same_gaps else (*change.added, *change.removed):
@@ -167,7 +218,7 @@ def _describe_tie(cheaper: Candidate, other: Candidate) -> Verdict:
         if change.removed:
             cost += ", before usage charges"
         reason = f"{names} are equivalent for these requirements and {cost}."
-    return Verdict(None, reason, Criterion.EQUIVALENT)
+    return reason
 
 
 def _explain_different_needs(candidates: Sequence[Candidate]) -> str:
@@ -190,9 +241,7 @@ def _name_different_goal(designs: Sequence[Design]) -> str:
     for field, name in _REQUIREMENTS.items():
         if any(getattr(other.goals, field) != getattr(first.goals, field) for other in others):
             values = dict.fromkeys(_format_goal(design, field) for design in designs)
-            # Another tool's files have no such field.
-            path = "" if all(map(is_imported, designs)) else f"goals.{field}: "
-            return f"The designs have different {name} ({path}{' vs '.join(values)})"
+            return f"The designs have different {name} ({' vs '.join(values)})"
     return ""
 
 

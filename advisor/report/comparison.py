@@ -10,7 +10,6 @@ from advisor.compare import (
     CombinedCost,
     Comparison,
     ComparisonRow,
-    DecisionDifferenceRow,
     compute_known_differences,
     find_scenario_differences,
     list_answering_designs,
@@ -18,31 +17,29 @@ from advisor.compare import (
 )
 from advisor.cost.assumed_usage import sum_assumed_usage
 from advisor.cost.parts import split_costs
-from advisor.decisions import STEPS
 from advisor.evaluate import Evaluation
-from advisor.model.text import printable
 from advisor.plan.replication import list_additional_cluster_regions
 from advisor.recommend import choose_design
 from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.columns import GAP
 from advisor.report.layout.details import omit_repeats
-from advisor.report.layout.screen import Screen, Style
+from advisor.report.layout.screen import Screen
 from advisor.report.layout.text import (
     format_count,
     label_with_colon,
 )
-from advisor.report.summary.comparison import list_shown_decisions
+from advisor.report.summary.comparison import format_section
 from advisor.report.summary.comparison_explanation import (
     describe_explanations,
     serialize_explanation,
 )
 from advisor.report.summary.comparison_rows import build_scenario_rows
+from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.report.wording import downtime
 from advisor.report.wording.findings import SEVERITY_HEADINGS
 from advisor.report.wording.repairs import describe_rollout
 from advisor.report.wording.scenarios import scenario_data
 from advisor.report.wording.totals import (
-    describe_compared_totals,
     format_total,
     total_data,
 )
@@ -51,9 +48,6 @@ from advisor.update_behavior import UpdateBehavior
 
 _NOT_APPLICABLE: Final = "-"
 _MARGIN: Final = "  "
-_MIN_VALUE_WIDTH: Final = 14
-"""Minimum column width for decision values. Below it, values are listed under each label."""
-_MAX_VALUE_LENGTH: Final = 300
 _CASES: Final = ("optimistic", "base", "pessimistic")
 _DOWNTIME_LABELS: Final = {
     "Pods not serving": downtime.WORKLOAD_LABEL,
@@ -64,21 +58,23 @@ _DOWNTIME_LABELS: Final = {
 
 
 def format_comparison_details(
-    comparison: Comparison, names: Sequence[str], summary: str, screen: Screen
+    table: ComparisonTable, summary: str, screen: Screen
 ) -> Iterator[list[str]]:
-    """Yield the causes, figures and decisions that ``summary`` leaves out."""
-    labels, evaluations = [printable(name) for name in names], comparison.evaluations
-    notes = describe_compared_totals(labels, evaluations)
+    """Yield the rows, causes and figures that ``summary`` leaves out."""
+    comparison, labels = table.comparison, table.names
+    evaluations = comparison.evaluations
+    notes = [*table.gaps, *table.caveats]
     notes += (
         f"{name}: {failover}"
         for name, evaluation in zip(labels, evaluations, strict=True)
         if (failover := downtime.describe_failover(evaluation))
     )
+    yield from (format_section(section, labels, screen) for section in table.sections)
+    yield from map(screen.wrap, table.reasons)
     yield _format_scenario_differences(comparison, labels, screen)
     yield from map(screen.wrap, omit_repeats(notes, summary))
     for title, rows in _list_numeric_tables(comparison).items():
         yield _format_numeric_table(title, labels, rows, screen)
-    yield from _format_decision_differences(comparison, labels, screen)
     yield _format_irreversible_decisions(comparison, screen)
     yield _format_rollout_impact(comparison, screen)
     yield from _format_transition_risks(comparison, labels, screen)
@@ -222,58 +218,7 @@ def _compute_total_width(widths: Sequence[int]) -> int:
     return sum(widths) + len(GAP) * len(widths)
 
 
-def _format_decision_differences(
-    comparison: Comparison, names: Sequence[str], screen: Screen
-) -> Iterator[list[str]]:
-    """Yield the heading, and a block for each step of the wizard that has differences."""
-    shown = list_shown_decisions(comparison)
-    differences = [row for row in comparison.differences if row.title not in shown]
-    if not differences:
-        return
-    lines = screen.format_heading("More decisions that differ")
-    if any(row.one_way for row in differences):
-        lines += screen.wrap(
-            "! = irreversible on a running cluster (reasons below)", indent=_MARGIN
-        )
-    question = min(34, (screen.width - len(_MARGIN)) // 3)
-    answer = (screen.width - len(_MARGIN) - question) // len(names) - len(GAP)
-    widths = [question, *(answer for _ in names)] if answer >= _MIN_VALUE_WIDTH else None
-    yield lines + (screen.format_table(("", *names), [], (), _MARGIN, widths) if widths else [])
-    for step in STEPS:
-        lines = []
-        for row in (row for row in differences if row.step is step.step):
-            cells = (_format_decision_label(row), *map(_format_decision_cell, row.answers))
-            lines += (
-                screen.format_table((), [cells], (), _MARGIN, widths)
-                if widths
-                else _format_designs_by_value(row, names, screen)
-            )
-        yield screen.wrap(step.title, Style.BOLD) + lines if lines else []
-
-
-def _format_decision_label(difference: DecisionDifferenceRow) -> str:
-    return f"! {difference.title}" if difference.one_way else difference.title
-
-
-def _format_decision_cell(answer: str) -> str:
-    return printable(answer, _MAX_VALUE_LENGTH) or _NOT_APPLICABLE
-
-
-def _format_designs_by_value(
-    difference: DecisionDifferenceRow, names: Sequence[str], screen: Screen
-) -> list[str]:
-    """List a decision's label, then each value with the designs that use it."""
-    given: dict[str, list[str]] = {}
-    for name, answer in zip(names, difference.answers, strict=True):
-        given.setdefault(_format_decision_cell(answer), []).append(name)
-    lines = screen.wrap(_format_decision_label(difference), indent=_MARGIN)
-    for answer, designs in given.items():
-        said = "(not applicable)" if answer == _NOT_APPLICABLE else answer
-        lines += screen.wrap(f"{', '.join(designs)}: {said}", indent=_MARGIN * 3, hanging="  ")
-    return lines
-
-
-def _format_section(title: str, items: Iterable[str], screen: Screen) -> list[str]:
+def _format_list(title: str, items: Iterable[str], screen: Screen) -> list[str]:
     lines = [line for item in items for line in screen.wrap(item, indent=_MARGIN, hanging="  ")]
     return screen.format_heading(title) + lines if lines else []
 
@@ -283,7 +228,7 @@ def _format_irreversible_decisions(comparison: Comparison, screen: Screen) -> li
     if not doors:
         return screen.wrap("These designs do not differ in any irreversible decision.")
     items = (f"! {label_with_colon(door.title)} {door.one_way}" for door in doors)
-    return _format_section(format_count(len(doors), "irreversible decision"), items, screen)
+    return _format_list(format_count(len(doors), "irreversible decision"), items, screen)
 
 
 def _format_rollout_impact(comparison: Comparison, screen: Screen) -> list[str]:
@@ -293,7 +238,7 @@ def _format_rollout_impact(comparison: Comparison, screen: Screen) -> list[str]:
         if row.how not in (None, UpdateBehavior.IN_PLACE):
             titles.setdefault(describe_rollout(row.how), []).append(row.title.rstrip("?"))
     items = (f"{rollout}: {'; '.join(same)}" for rollout, same in titles.items())
-    return _format_section("Impact on the running cluster", items, screen)
+    return _format_list("Impact on the running cluster", items, screen)
 
 
 def _format_transition_risks(

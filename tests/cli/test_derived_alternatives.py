@@ -68,7 +68,7 @@ def test_explore_offers_no_spot_to_a_design_that_rules_it_out(run, tmp_path):
 def test_compare_counts_the_nodes_of_all_groups_in_one_row(run, proposed, tmp_path):
     cheapest = save(proposed.proposals.fitting[0].design, tmp_path / "cheapest.yaml")
     text = run("compare", save(proposed.recommended, tmp_path / "shop.yaml"), cheapest).out
-    assert re.search(r"\n  Nodes +6 x \S+ +6 x \S+, 50% Spot", text)
+    assert re.search(r"\nNodes +6 x \S+ +6 x \S+, 50% Spot", text)
     assert "node count" not in text
 
 
@@ -111,7 +111,7 @@ def test_every_command_has_the_price_of_the_first_screen(run, name, answer):
     assert total in {Decimal(point["monthly_usd"]) for point in list_points(run, "p-recommended")}
     assert f"${total:,}/month" in run(*ask, "--name", "alone", "--no-input").err
     assert f"${total:,}/month" in run(*ask, "--name", "other", "--recommended").err
-    assert f"${total:,.0f} (" in run("compare", "p-recommended", "other").out
+    assert f"${total:,.0f} #" in run("compare", "p-recommended", "other").out
 
 
 @pytest.mark.slow

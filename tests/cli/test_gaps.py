@@ -170,6 +170,7 @@ def test_a_comparison_shows_no_placeholder_for_an_unread_value(text):
     invalid = EKSCTL.replace("desiredCapacity: 10", 'desiredCapacity: "10"')
     output = text("compare", write("invalid.yaml", invalid), write("valid.yaml", EKSCTL))
     assert "Desired node count unknown 10 nodes" in output
+    assert "(size unknown) 10 x " in output
 
 
 def write_root_with_unset_count():

@@ -38,7 +38,6 @@ def files(tmp_path):
         ("advise old.yaml --to kops", "fix old.yaml --to kops"),
         ("availability dev --format json", "whatif dev --downtime --format json"),
         ("cost diff dev ha-kops --format json", "compare dev ha-kops --line-items --format json"),
-        ("report dev --against ha-kops", "compare ha-kops dev --format html"),
     ],
 )
 def test_the_shown_spelling_prints_the_same(run, hidden, shown):
@@ -84,7 +83,7 @@ def test_fix_saves_the_successor_of_a_kube_aws_cluster_by_name(run, home):
     [
         "compare dev --line-items",
         "compare dev ha-kops --line-items --format markdown",
-        "compare dev ha-kops eks-auto -o all.html",
+        "compare shop.yaml --base HEAD -o all.html",
         "whatif dev --downtime --fail zone:a",
         "fix shop.yaml --saving 1 --no-warnings",
         "fix dev --to kops",

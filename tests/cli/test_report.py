@@ -80,8 +80,14 @@ def test_the_summary_describes_the_design_and_not_the_preset_it_came_from(run: R
 
 
 @pytest.mark.slow
-def test_the_page_of_a_comparison_describes_the_second_design_even_if_it_loses(run: Run) -> None:
-    page = run("compare", "eks-standard", "ha-kops", "--format", "html").out
+def test_one_page_compares_three_designs(run: Run) -> None:
+    assert run("compare", "eks-standard", "ha-kops", "dev", "-o", "all.html").code == 0
+    page = Path("all.html").read_text(encoding="utf-8")
+    assert "<title>Comparison of eks-standard, ha-kops and dev</title>" in page
+
+
+@pytest.mark.slow
+def test_a_record_against_another_design_describes_its_own_even_if_it_loses(run: Run) -> None:
+    page = run("report", "ha-kops", "--against", "eks-standard").out
     assert "<h1>ha-kops compared with eks-standard</h1>" in page
-    assert "why ha-kops costs more than eks-standard" in page
     assert "followed by the decision record of ha-kops" in page

@@ -21,6 +21,7 @@ from advisor.report.comparison import format_comparison_details
 from advisor.report.cost.estimate import bill_text
 from advisor.report.failures.availability import format_downtime_details
 from advisor.report.layout.screen import Screen, join_blocks
+from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.report.wording.findings import summarize_finding_counts
 from advisor.rules import (
     Finding,
@@ -75,7 +76,9 @@ def judged(name: str) -> Evaluation:
 
 def _comparison(*names: str, width: int) -> str:
     comparison = compare([judged(name) for name in names])
-    return join_blocks(*format_comparison_details(comparison, names, "", Screen(width)))
+    return join_blocks(
+        *format_comparison_details(ComparisonTable(comparison, names), "", Screen(width))
+    )
 
 
 TALK = ("2016-true-ha", "2018-kops", "ha-kops")

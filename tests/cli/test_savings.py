@@ -101,7 +101,6 @@ def test_every_view_of_a_comparison_has_the_assumed_part_of_each_total(run, conf
         assert [total[key] for total in totals] == [cost[key] for cost in costs]
     large, small = (float(cost["monthly_usd_assumed"]) for cost in costs)
     row = rf"of which assumed usage +\${large:.0f} +\${small:.2f}\n"
-    assert re.search(row, run("compare", *files).out)
     text = run("compare", *files, "--format", "markdown").out.replace("\\", "")
     assert f"of which assumed usage | ${large:.0f} | ${small:.2f} |" in text
     assert re.search(row, run("compare", *files, "-v").out)

@@ -213,7 +213,7 @@ def test_whatif_alone_gives_the_same_results_as_each_scenario(run: Run) -> None:
 
 def test_compare_writes_markdown_to_a_file(run: Run) -> None:
     assert run("compare", "dev", "ha-kops", "--format", "markdown", "-o", "c.md").out == ""
-    assert "| Answers that differ | dev | ha-kops |" in Path("c.md").read_text()
+    assert "| Other answers | dev | ha-kops |" in Path("c.md").read_text()
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Every front end explains a comparison in the same words, with the amounts of its table."""
+"""Every view of a comparison shows the same table, and explains it with the same amounts."""
 
 import html
 import json
@@ -15,13 +15,18 @@ from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
 from advisor.model.document import write_design
 from advisor.model.dollars import format_dollar_change
+from advisor.report.layout.screen import Screen
+from advisor.report.summary.comparison_costs import build_cost_rows
 from advisor.report.summary.comparison_explanation import describe_explanations
-from advisor.report.summary.comparison_table import COST, ComparisonTable
+from advisor.report.summary.comparison_table import ComparisonTable
+from advisor.tui.app import AdvisorApp
 from advisor.tui.screens.compare import CompareScreen
 from advisor.tui.screens.compare_page import ComparedDesign
 from advisor.tui.startup import prepare_wizard
+from advisor.tui.widgets.comparison import ComparisonGrid
 from tests.cli import conftest as cli
 from tests.support.dates import TODAY
+from tools.wizard_screen import wait_until_idle
 
 home, run = cli.home, cli.run
 AT = TODAY.isoformat()
@@ -59,10 +64,7 @@ def test_the_causes_agree_with_the_table_and_the_totals(seed):
         designs = build_designs(f"{seed} {index}", 2 + index % 2)
         result = api.compare([api.load(design, context) for design in designs])
         evaluations = result.comparison.evaluations
-        sections = ComparisonTable(result.comparison).list_sections()
-        rows = {
-            row.label: row.cells for each in sections if each.title == COST for row in each.rows
-        }
+        rows = {row.label: row.cells for row in build_cost_rows(evaluations)}
         for text in describe_explanations(evaluations, result.names, result.verdict):
             found = text.explanation
             total = evaluations[found.position].bill.total - evaluations[0].bill.total
@@ -81,7 +83,7 @@ def test_the_causes_agree_with_the_table_and_the_totals(seed):
 
 
 @pytest.mark.parametrize(("seed", "count"), [(0, 2), (1, 3)])
-def test_every_front_end_has_the_same_explanation(run, home, seed, count):
+async def test_every_view_has_the_same_table(run, home, monkeypatch, seed, count):
     context, designs = api.Context.create(at=AT, home=home), build_designs(seed, count)
     files = [f"{design.name}.yaml" for design in designs]
     for file, design in zip(files, designs, strict=True):
@@ -91,18 +93,48 @@ def test_every_front_end_has_the_same_explanation(run, home, seed, count):
     assert any(Decimal(part["monthly_usd"]) for e in data["explanations"] for part in e["parts"])
 
     assert AdvisorTools(Path.cwd(), context, default_date=AT).compare(files).explanation == expected
-    outputs = [
-        run("compare", *files, "--at", AT).out,
-        run("compare", *files, "--at", AT, "--format", "markdown").out.replace("\\", ""),
-    ]
-    if count == 2:
-        page = run("compare", *files, "--at", AT, "--format", "html").out
-        outputs.append(html.unescape(re.sub("<.*?>", " ", page)))
-    compared = [
-        ComparedDesign(design.name, api.load(file, context).evaluation)
-        for design, file in zip(designs, files, strict=True)
-    ]
-    screen = CompareScreen(compared, prepare_wizard(context, None, InputOptions()))
-    outputs.append(" ".join(text.plain for text, _ in screen._explanation))
-    for output in outputs:
-        assert [text for text in expected if text not in " ".join(output.split())] == []
+    clusters = [api.load(file, context) for file in files]
+    result = api.compare(clusters)
+    table = ComparisonTable(result.comparison, result.names)
+    rows = [*table.main_rows, *(row for section in table.sections for row in section.rows)]
+
+    def show(*options):
+        return run("compare", *files, "--at", AT, *options).out
+
+    monkeypatch.setattr("advisor.cli.compare.detect_screen", lambda: Screen(3_000))  # no wrapping
+    text, markdown, page = show("-v"), show("--format", "markdown"), show("--format", "html")
+    markdown = html.unescape(markdown.replace("\\", ""))
+    compared = [ComparedDesign(each.name, each.evaluation) for each in clusters]
+    app = AdvisorApp(prepare_wizard(context, None, InputOptions()))
+    async with app.run_test(size=(400, 40)) as pilot:
+        await wait_until_idle(pilot)
+        await app.push_screen(CompareScreen(compared, app.opening))
+        screen = await wait_until_idle(pilot)
+        await pilot.press("m")
+        grid = app.screen.query_one(ComparisonGrid)
+        on_screen = [[cell.plain for cell in grid.get_row_at(at)] for at in range(grid.row_count)]
+    views = {
+        "terminal": [re.split(r"  +(?![ #])", line) for line in text.splitlines()],
+        "Markdown": [line.strip("|").split("|") for line in markdown.splitlines()],
+        "page": [
+            list(map(strip_tags, re.findall("<t[hd].*?</t[hd]>", line)))
+            for line in page.splitlines()
+        ],
+        "wizard": on_screen,
+    }
+    expected_rows = [simplify([row.label, *(cell.text for cell in row.cells)]) for row in rows]
+    for name, lines in views.items():
+        remaining = map(simplify, lines)  # an iterator, so that the order counts too
+        assert [row for row in expected_rows if row not in remaining] == [], name
+    for output in (text, markdown, strip_tags(page), screen):
+        for sentence in (table.headline, *table.sentences.values(), *table.notes):
+            assert sentence in " ".join(output.split())
+
+
+def strip_tags(markup):
+    return html.unescape(re.sub("<.*?>", " ", markup))
+
+
+def simplify(cells):
+    """Remove the marks, the bars and the spacing, in which the views differ."""
+    return [re.sub(r"[\s✓▲✖⊘!█#]|\(irreversible\)", "", cell) for cell in cells]

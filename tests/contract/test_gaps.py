@@ -270,8 +270,8 @@ def test_commands_agree(output, reference, answers, folder, server, run, monkeyp
     assert [subject for _, subject, _ in answer.gaps if subject not in text] == []
     if "errors" in output.shows:
         assert [rule for rule in answer.errors if rule not in text] == []
-    if "count" in output.shows and answer.errors:  # the row is left out if it does not differ
-        assert re.search(rf"Errors / warnings[ |]+{len(answer.errors)} /", text)
+    if "count" in output.shows and answer.errors:  # the row is folded without errors
+        assert re.search(rf"Open problems[ |]+{len(answer.errors)} error", text)
     if "total" in output.shows:
         amounts = (f"${answer.total:,.0f}", f"${answer.total:,.2f}", answer.total)
         assert any(f"at least {amount}" in text for amount in amounts)

@@ -10,7 +10,6 @@ from hypothesis import strategies as st
 
 from advisor import api, presets
 from advisor.changes import assess
-from advisor.compare import compare
 from advisor.cost.charges import Category
 from advisor.decisions import Option
 from advisor.model import paths
@@ -19,7 +18,7 @@ from advisor.recommend.option_rows import OptionRow
 from advisor.report.architecture.describe import describe_architecture
 from advisor.report.changes import notice
 from advisor.report.problems import format_price
-from advisor.report.summary.comparison_table import COST, ComparisonTable
+from advisor.report.summary.comparison_costs import build_cost_rows
 from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.effects import describe_effect
 from advisor.savings import Saving
@@ -53,8 +52,7 @@ def test_a_difference_is_the_same_wherever_it_is_shown(smaller, larger):
     row = OptionRow(Option("per-zone", "Per AZ"), "", False, before, after, after.design)
     fix = SimpleNamespace(effect=effect, title="", values={})
     saving = Saving(None, assess(after, before, catalog), after.bill.total - before.bill.total, 0)
-    sections = ComparisonTable(compare([before, after])).list_sections()
-    cells = {row.label: row.cells for each in sections if each.title == COST for row in each.rows}
+    cells = {row.label: row.cells for row in build_cost_rows([before, after])}
     texts = {
         "option table": row.change_text,
         "preview": describe_effect(effect),

@@ -5,9 +5,10 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.cli.report import render_record
 from advisor.inputs import InputOptions
 from advisor.model import paths
+from advisor.report.record.comparison_page import render_comparison_page
+from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.store.designs import DesignStore
 from advisor.tui.app import AdvisorApp
 from advisor.tui.startup import prepare_wizard
@@ -45,7 +46,7 @@ async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
         await user.press("w", then="Write the comparison")
         await user.type(str(saved.path))
         await user.press("enter", then="Cannot write the comparison")
-        await user.press("escape", then="What differs", without="Cannot write")
+        await user.press("escape", then="Per month", without="Cannot write")
         await user.press("w", then="Write the comparison")
         await user.press("enter", then="already exists")
         assert page.read_text() == "mine"
@@ -54,28 +55,29 @@ async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
         assert any(str(page.absolute()) in note.message for note in user.app._notifications)
 
         await pilot.resize_terminal(80, 24)
-        await user.wait_for("why 2-AZ costs more", without="$/month")
-        await user.press("m", then="Choose 3-AZ.", without="why 2-AZ")
+        await user.wait_for("nodes are spare", without="─ 2-AZ ─")
+        await user.press("m", then="Other failures", without="nodes are spare")
         assert user.app.work.is_saved
     assert "half of the nodes are spare with two AZs" in page.read_text()
-    assert "<h1>3-AZ compared with 2-AZ</h1>" in page.read_text()
-    assert "why 2-AZ costs more" in page.read_text()
+    assert "<title>Comparison of 3-AZ and 2-AZ</title>" in page.read_text()
 
 
-async def test_a_browser_gets_the_page_of_the_command_for_one_of_several(context, delivered):
-    first, _, other = names = ["eks-standard", "eks-auto", "dev"]
+async def test_a_browser_gets_the_page_of_the_command_for_any_number_of_designs(context, delivered):
+    names = ["eks-standard", "ha-kops", "eks-auto", "spot-saver", "dev"]
     before = set(Path().rglob("*.html"))
-    async with open_wizard(context, first, read_only=True).run_test(size=SIZE) as pilot:
+    async with open_wizard(context, names[0], read_only=True).run_test(size=SIZE) as pilot:
         user = User(pilot)
         await user.press("c", then="Compare eks-standard with")
         for name in names[1:]:
             await user.type(name)
             await user.press("space ctrl+u")
-        await user.press("enter", then="3 designs")
-        await user.press("w", then="Write a page that compares")
-        await user.press("down enter", then="3 designs", without="Write a page")
-        await user.press("escape", without="3 designs")  # the page is written all the same
+        await user.press("enter", then="5 designs")
+        await pilot.resize_terminal(80, 24)
+        await user.wait_for("Per month", without="  dev")
+        await user.press("right right right right", then="  dev")
+        await user.press("w escape", without="5 designs")  # the page is written all the same
         await user.app.workers.wait_for_complete()
-    expected = render_record("html", api.load(other, context), api.load(first, context))
-    assert delivered == {"eks-standard-vs-dev.html": expected.encode()}
+    result = api.compare([api.load(name, context) for name in names])
+    expected = render_comparison_page(ComparisonTable(result.comparison, names))
+    assert delivered == {"eks-standard-vs-4-others.html": expected.encode()}
     assert set(Path().rglob("*.html")) == before

@@ -317,23 +317,24 @@ async def test_two_saved_designs_get_a_verdict_unless_their_requirements_differ(
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
         await user.press("c", then="Compare three with")
-        screen = await user.press("enter", then="Monthly cost")
-        assert "★ Choose three." in screen
-        assert screen.index("Control plane node count") < screen.index("Monthly cost")
+        screen = await user.press("enter", then="$/month")
+        assert "Choose three: " in screen
+        assert (
+            screen.index("Per month") < screen.index("AZ outage  ") < screen.index("Control plane")
+        )
         assert "API down" in screen
         assert "min/yr" not in screen
-        assert "$/month" not in screen, "the differences need the room"
-        screen = await user.press("space", then="$/month")
         assert screen.count("$/month") == 2, "both architectures"
+        await user.press("space", without="$/month")
 
         await pilot.resize_terminal(80, 24)
-        screen = await user.wait_for("AZ down (required)", without="$/month")
-        assert "Control plane node count" in screen
+        screen = await user.wait_for("AZ outage", without="$/month")
+        assert "3 nodes" in screen
 
         await user.press("o", then="three  saved")
         await user.press("c", then="Compare three with")
         await user.type("dev")
         screen = await user.press("enter", then="No winner.")
         assert "different environments" in screen
-        await user.wait_for("Environment")
+        await user.wait_for("Goals")
         assert "★" not in screen

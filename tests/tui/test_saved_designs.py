@@ -144,9 +144,9 @@ async def test_a_copy_with_one_nat_gateway_shows_what_the_saving_risks(wizard, s
         await wait_for_screen(pilot, lambda text: "lean  saved" in text)
         app.work.apply({"network.nat.mode": "single"}, "NAT gateways")
         await pilot.press("3", "s", "c", "enter")
-        text = await wait_for_screen(pilot, lambda text: "Answers that differ" in text)
-    assert "Choose shop." in text
-    assert "lean would save $" in text
+        text = await wait_for_screen(pilot, lambda text: "Per month" in text)
+    assert "Choose shop: " in text
+    assert "lean costs $" in text
     assert "✖ workloads down" in text
     assert "# Load-tested" in store.text("lean")
 

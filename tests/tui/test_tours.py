@@ -79,7 +79,7 @@ async def test_compare_with_variants(start, screens):
         await tour.press("c")
         await tour.press("escape", records=False)
         text = await pick(tour, "one NAT")
-        assert "pays for 1 NAT gateway instead of 3" in text
+        assert "but its workloads are down when an AZ is down" in text
         assert "needs an existing NAT gateway" in text
         await tour.press("space")
         await tour.resize(*SMALL)
@@ -94,19 +94,20 @@ async def test_compare_with_variants(start, screens):
 async def test_compare_saved_designs(start, screens, store, monkeypatch):
     for name, changes in {"shop": {}, "lean": {"network.nat.mode": "single"}}.items():
         store.save(name, paths.replace(presets.load("eks-standard"), {"name": name, **changes}))
-    monkeypatch.setattr("advisor.report.record.build_comparison_record", lambda *parts: parts[-1])
-    monkeypatch.setattr("advisor.report.record.html", " and ".join)
+    monkeypatch.setattr(
+        "advisor.report.record.comparison_page.render_comparison_page",
+        lambda table, _: " and ".join(table.names),
+    )
     async with start("lean", (150, 45)) as tour:
         tour.app.work.apply({"nodes.pools[0].max": 30}, "Nodes")
         await pick(tour, "as last saved", "shop")
         await tour.press("w")
-        await tour.press("down enter", records=False)
         await tour.press("enter", records=False)
         await tour.app.workers.wait_for_complete()
         (page,) = Path().glob("*.html")
         assert (page.name, page.read_text()) == (
-            "lean-unsaved-vs-shop.html",
-            "lean (unsaved) and shop",
+            "lean-unsaved-vs-lean-vs-shop.html",
+            "lean (unsaved) and lean and shop",
         )
         assert tour.notifications[0] == "Writing the comparison…"
         assert str(page.absolute()) in tour.notifications.pop()

@@ -23,7 +23,7 @@ from advisor.store.recovery import RecoveryStore
 from advisor.tui import WizardContext
 from advisor.tui.app import AdvisorApp
 from advisor.tui.screens.design import DesignScreen
-from advisor.tui.widgets.detail_list import Detailed
+from advisor.tui.widgets.comparison import ComparisonGrid
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.support.dates import TODAY
 from tests.tui.typing_text import type_text
@@ -163,7 +163,7 @@ async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> N
         assert "Compare" in text
         assert "No winner." in text
         assert "Compared with ha-kops, 2018-kops costs $" in text
-        assert "Monthly cost" in text
+        assert "Per month" in text
         await pilot.press("escape")
         assert isinstance(app.screen, DesignScreen)
 
@@ -173,7 +173,7 @@ async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wiz
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("c", "down", "enter")
         text = await wait_until_idle(pilot)
-        assert "What differs" in text
+        assert "Per month" in text
         assert "2 variants of ha-kops" in text
         assert "AWS-managed" in text
 
@@ -196,19 +196,15 @@ async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
         await pilot.press("c")
         type_text(app, "2018-kops")
         await pilot.press("tab", "enter")
+        await wait_until_idle(pilot)
+        await pilot.press("m", "right")
+        grid = app.screen.query_one(ComparisonGrid)
+        labels = [grid.get_row_at(position)[0].plain for position in range(grid.row_count)]
+        grid.move_cursor(row=next(at for at, label in enumerate(labels) if "ONE-002" in label))
         text = await wait_until_idle(pilot)
-        rows = app.screen.query_one(Detailed)
-        await pilot.press("end")
-        for _ in range(30):
-            row = rows.current_row
-            if "ONE-002" in row.draw(200).plain:
-                break
-            await pilot.press("up")
-        await pilot.resize_terminal(120, 70)
-        text = await wait_until_idle(pilot)
-        assert "Changing a running cluster from ha-kops to 2018-kops" in text
-        assert re.search("✖ .* ONE-002", text)
-        assert "restore a backup" in row.detail.plain
+        assert re.search("running +✖ error", text)
+        assert "restore a backup" in " ".join(text.split())
+        await pilot.press("left")
         await pilot.press("enter")
         await wait_for_screen(pilot)
         assert isinstance(app.screen, DesignScreen)
@@ -258,8 +254,10 @@ async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
         await pilot.press("c")
         type_text(app, "2018-kops")
         await pilot.press("tab", "enter")
-        await wait_for_screen(pilot, lambda text: "Answers that differ" in text)
-        await pilot.press("down", "enter")
+        await wait_for_screen(pilot, lambda text: "Per month" in text)
+        grid = app.screen.query_one(ComparisonGrid)
+        labels = [grid.get_row_at(position)[0].plain for position in range(grid.row_count)]
+        await pilot.press(*["down"] * labels.index("CNI ⊘"), "enter")
         await wait_for_screen(pilot)
         assert isinstance(app.screen, DesignScreen)
         assert isinstance(app.focused, QuestionPane)

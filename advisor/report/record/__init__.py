@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from advisor.report.record.contents import (
     RecordContext,
-    build_comparison_record,
     build_decision_record,
 )
 from advisor.report.record.html import html
@@ -17,7 +16,6 @@ from advisor.report.record.markdown import markdown
 __all__ = [
     "Bench",
     "RecordContext",
-    "build_comparison_record",
     "build_decision_record",
     "decision_record",
     "html",

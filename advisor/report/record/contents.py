@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from typing import Final
 
 from advisor.actions.problem_order import rank_problems
 from advisor.decisions import Step
 from advisor.evaluate import Evaluation
 from advisor.plan import address_table
-from advisor.recommend import choose_design
 from advisor.report.architecture import build_architecture
 from advisor.report.document import (
     Block,
@@ -46,7 +44,7 @@ from advisor.report.record.summary import (
 )
 from advisor.session import Session
 
-__all__ = ["DecisionRecord", "RecordContext", "build_comparison_record", "build_decision_record"]
+__all__ = ["DecisionRecord", "RecordContext", "build_decision_record"]
 
 STAND_IN_NOTE: Final = "These results use assumed values for what the input does not show."
 _MAX_NODE_GROUPS: Final = 5
@@ -95,24 +93,6 @@ def build_decision_record(
         about=f"{about}, evaluated as of {evaluation.today.isoformat()}.",
         sections=tuple(section for section, _ in split),
         appendix=tuple(section for section in appendix if section.blocks),
-    )
-
-
-def build_comparison_record(
-    pair: tuple[Evaluation, Evaluation],
-    contexts: tuple[RecordContext, RecordContext],
-    names: tuple[str, str],
-) -> DecisionRecord:
-    """Compare two designs, and describe the one to choose, or without a winner the second."""
-    subject = 0 if choose_design(pair, names).winner == 0 else 1
-    rival = 1 - subject
-    warnings = (*contexts[subject].input_warnings, *contexts[rival].input_warnings)
-    return build_decision_record(
-        pair[subject],
-        replace(contexts[subject], input_warnings=warnings),
-        pair[rival],
-        (names[rival], names[subject]),
-        is_baseline=subject == 0,
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from html import escape
 from typing import Final
 
@@ -96,9 +96,8 @@ svg { display: block; width: 100%; height: auto; border-radius: 6px; }
 
 def html(record: DecisionRecord) -> str:
     """Render ``record`` as an HTML page, escaping all its text."""
-    title = _escape_html(record.title)
     anchors = [(f"part{number}", each) for number, each in enumerate(record.sections, start=1)]
-    links = [f'<a href="#{anchor}">{_escape_html(each.title)}</a>' for anchor, each in anchors]
+    links = [f'<a href="#{anchor}">{escape_html(each.title)}</a>' for anchor, each in anchors]
     body = [line for anchor, each in anchors for line in _render_section(each, "h2", anchor)]
     if record.appendix:
         links.append(f'<a href="#appendix">{APPENDIX_TITLE}</a>')
@@ -106,29 +105,38 @@ def html(record: DecisionRecord) -> str:
         for number, section in enumerate(record.appendix, start=1):
             body += _render_section(section, "h3", f"appendix{number}")
         body.append("</section>")
+    heading = [
+        f"<h1>{escape_html(record.title)}</h1>",
+        f'<p class="about">{escape_html(record.about)}</p>',
+        f"<nav>{''.join(links)}</nav>",
+    ]
+    return render_page(record.title, [*heading, *body])
+
+
+def render_page(title: str, body: Iterable[str], style: str = "") -> str:
+    """Return a page with the lines of HTML in ``body``, and further CSS in ``style``."""
     head = [
         '<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">',
         # Defense in depth: unescaped markup could neither run scripts nor load resources.
         f'<meta http-equiv="Content-Security-Policy" content="{_CONTENT_SECURITY_POLICY}">',
         '<meta name="viewport" content="width=device-width, initial-scale=1">',
-        f"<title>{title}</title>\n<style>{_STYLE}</style>\n</head>\n<body>",
-        f'<h1>{title}</h1>\n<p class="about">{_escape_html(record.about)}</p>',
-        f"<nav>{''.join(links)}</nav>",
+        f"<title>{escape_html(title)}</title>\n<style>{_STYLE}{style}</style>\n</head>\n<body>",
     ]
     return "\n".join((*head, *body, "</body>\n</html>\n"))
 
 
 def _render_section(section: Section, heading: str, anchor: str) -> Iterator[str]:
-    yield f'<section id="{anchor}">\n<{heading}>{_escape_html(section.title)}</{heading}>'
+    yield f'<section id="{anchor}">\n<{heading}>{escape_html(section.title)}</{heading}>'
     for block in section.blocks:
-        yield from _render_block(block)
+        yield from render_block(block)
     yield "</section>"
 
 
-def _render_block(block: Block) -> Iterator[str]:
+def render_block(block: Block) -> Iterator[str]:
+    """Yield the HTML of a block, escaping all its text."""
     match block:
         case Paragraph(text):
-            yield f"<p>{_escape_html(text)}</p>"
+            yield f"<p>{escape_html(text)}</p>"
         case ListBlock(items, numbered, has_code):
             kind = "ol" if numbered else "ul"
             inside = "".join(f"<li>{_render_cell(item, has_code)}</li>" for item in items)
@@ -137,8 +145,8 @@ def _render_block(block: Block) -> Iterator[str]:
             yield "<pre>" + "\n".join(map(escape, lines)) + "</pre>"
         case KeyFigures(figures):
             inside = "".join(
-                f"<div>{_escape_html(each.name)}<b>{_escape_html(each.value)}</b>"
-                f"<small>{_escape_html(each.about)}</small></div>"
+                f"<div>{escape_html(each.name)}<b>{escape_html(each.value)}</b>"
+                f"<small>{escape_html(each.about)}</small></div>"
                 for each in figures
             )
             yield f'<div class="figures">{inside}</div>'
@@ -150,11 +158,11 @@ def _render_block(block: Block) -> Iterator[str]:
 
 def _render_table(table: TableBlock) -> Iterator[str]:
     style = [' class="right"' if at in table.right else "" for at in range(len(table.head))]
-    head = "".join(f"<th{s}>{_escape_html(h)}</th>" for h, s in zip(table.head, style, strict=True))
+    head = "".join(f"<th{s}>{escape_html(h)}</th>" for h, s in zip(table.head, style, strict=True))
     yield f"<table>\n<thead><tr>{head}</tr></thead>\n<tbody>"
     for at, row in enumerate(table.rows):
         cells = "".join(
-            f'<td{s} data-head="{_escape_html(h)}">{_render_cell(cell, i in table.code)}</td>'
+            f'<td{s} data-head="{escape_html(h)}">{_render_cell(cell, i in table.code)}</td>'
             for i, (cell, h, s) in enumerate(zip(row, table.head, style, strict=True))
         )
         kind = ' class="sum"' if at in table.sums else ""
@@ -164,13 +172,13 @@ def _render_table(table: TableBlock) -> Iterator[str]:
 
 def _render_cell(text: str, has_code: bool) -> str:
     if not has_code:
-        return _escape_html(text)
+        return escape_html(text)
     return "".join(
         f"<code>{escape(piece)}</code>" if code else escape(piece)
         for piece, code in split_code_spans(text)
     )
 
 
-def _escape_html(text: str) -> str:
+def escape_html(text: str) -> str:
     """Collapse text to one line and escape it for HTML."""
     return escape(flatten_text(text))

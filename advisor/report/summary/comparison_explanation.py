@@ -1,4 +1,4 @@
-"""The explanation of a comparison in words, which every front end shows unchanged."""
+"""The explanation of a comparison in words: a sentence for each design, and its long form."""
 
 from __future__ import annotations
 
@@ -6,21 +6,28 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
 from advisor.compare.explanation import Explanation, explain_differences
-from advisor.compare.risks import Risks
+from advisor.compare.risks import Risks, find_risks
 from advisor.cost_causes.part_causes import ExplainedPart
-from advisor.cost_causes.wording import describe_causes
+from advisor.cost_causes.wording import describe_cause_as_clause, describe_causes
 from advisor.evaluate import Evaluation
 from advisor.model.dollars import format_dollar_change
+from advisor.model.sentences import lower_first_word
 from advisor.model.text import printable
 from advisor.recommend import Verdict
 from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
 from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.outages import name_event
-from advisor.report.wording.scenario_outcomes import explain_change_with_cause, name_times
+from advisor.report.wording.scenario_outcomes import (
+    explain_change_with_cause,
+    explain_changes,
+    name_times,
+)
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult
 
 _MAX_COMPONENTS: Final = 3
+_MAX_REASON_LENGTH: Final = 1_000
+_MAJORITY: Final = 0.5
 
 
 class CauseText(NamedTuple):
@@ -68,6 +75,68 @@ def describe_explanations(
         risks = _describe_risks(each, evaluations, names)
         texts.append(ExplanationText(each, lead, causes, risks))
     return texts
+
+
+def summarize_design(
+    design: Evaluation, name: str, baseline: Evaluation, baseline_name: str
+) -> str:
+    """Say what ``design`` costs against ``baseline``, and its main gain or risk."""
+    cost = f"{name} {describe_cost_change(baseline, design)}"
+    explanations = explain_differences([baseline, design])
+    if not explanations:  # siblings are no alternatives
+        return f"{cost}."
+    (explanation,) = explanations
+    if explanation.cheaper != 0:
+        if risk := _name_main_risk(explanation.risks[1], baseline, baseline_name):
+            return f"{cost}, {'but' if explanation.cheaper else 'and'} {risk}"
+    elif explanation.costlier_outages:
+        return f"{cost}, and {_describe_effect(explanation.costlier_outages[0], baseline)}"
+    for result in _rank_failures(find_risks(baseline, design), design):
+        gain = design.scenarios[result.scenario.id]
+        change = ScenarioChange(result, gain)
+        if change.differs and change.better:
+            return f"{cost}, and {_describe_effect(gain, baseline)}"
+    if not (explanation.usd and explanation.parts):
+        return f"{cost}."
+    part = explanation.parts[0]
+    cause = describe_cause_as_clause(part.causes[0], name, baseline_name)
+    if part.usd / explanation.usd > _MAJORITY:
+        return f"{cost}: {cause}."
+    return f"{cost}, in part because {cause}."
+
+
+def _name_main_risk(risks: Risks, rival: Evaluation, rival_name: str) -> str:
+    """Return the end of a sentence; empty if there is no risk."""
+    if risks.worse:
+        return _describe_effect(_rank_failures(risks, rival)[0], rival)
+    if risks.undecided:
+        return f"it may do worse {_name_or_count(risks.undecided, 'failure scenario')}."
+    return lower_first_word(next(_iter_other_risks(risks, "It", rival_name), ""))
+
+
+def _describe_effect(result: ScenarioResult, rival: Evaluation) -> str:
+    (text,) = explain_changes([ScenarioChange(rival.scenarios[result.scenario.id], result)], "its")
+    return text
+
+
+def list_reasons(
+    evaluations: Sequence[Evaluation], names: Sequence[str], verdict: Verdict
+) -> list[str]:
+    """Explain each design against the verdict's baseline, whose own risks are named once."""
+    order = sorted(range(len(names)), key=lambda position: position != verdict.baseline)
+    evaluations, names = [evaluations[at] for at in order], [names[at] for at in order]
+    paragraphs = [] if verdict.winner is None else [printable(verdict.reason, _MAX_REASON_LENGTH)]
+    has_baseline_risks = False
+    for text in describe_explanations(evaluations, names, verdict):
+        explanation = text.explanation
+        if has_baseline_risks:
+            own = {at: risks for at, risks in explanation.risks.items() if at != 0}
+            explanation = explanation._replace(risks=own)
+        has_baseline_risks |= 0 in explanation.risks
+        paragraphs.append(" ".join((text.lead, *map(str, text.causes))))
+        if risks := _describe_risks(explanation, evaluations, names):
+            paragraphs.append(risks)
+    return paragraphs
 
 
 def _describe_part(part: ExplainedPart, name: str, baseline: str) -> CauseText:
@@ -126,10 +195,14 @@ def _iter_shared_unknowns(results: Sequence[ScenarioResult]) -> Iterator[str]:
         yield f"{len(results)} scenarios are not compared, because their effect is unknown in both."
 
 
+def _rank_failures(risks: Risks, rival: Evaluation) -> list[ScenarioResult]:
+    required = {result.scenario.id for result in rival.scenarios.required}
+    return sorted(risks.worse, key=lambda r: (-r.outcome.rank, r.scenario.id not in required))
+
+
 def _iter_failure_risks(risks: Risks, name: str, rival: Evaluation) -> Iterator[str]:
     """Explain the worst failure, a required one first. The table has the others."""
-    required = {result.scenario.id for result in rival.scenarios.required}
-    ranked = sorted(risks.worse, key=lambda r: (-r.outcome.rank, r.scenario.id not in required))
+    ranked = _rank_failures(risks, rival)
     for worst in ranked[:1]:
         change = ScenarioChange(rival.scenarios[worst.scenario.id], worst)
         yield explain_change_with_cause(change, "Its")

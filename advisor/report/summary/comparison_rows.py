@@ -1,23 +1,24 @@
-"""The verdict of a comparison, and its rows for failure scenarios and operational overhead."""
+"""The rows of a comparison, and those for failure scenarios and operational overhead."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Final, NamedTuple
 
 from advisor.compare import find_scenario_differences
 from advisor.evaluate import Evaluation
-from advisor.model.text import printable
-from advisor.recommend import Verdict
 from advisor.report.layout.screen import Cell, Style
 from advisor.report.layout.text import lowercase_first
 from advisor.report.summary.trade_offs import describe_outcome
 from advisor.report.wording.scenarios import describe_impact, name_failure
 from advisor.rules import Severity
-from advisor.scenarios import Outcome, ScenarioResult
+from advisor.scenarios import Outcome, ScenarioId, ScenarioResult
 
 MAX_VALUE_LENGTH: Final = 300
-_MAX_REASON_LENGTH: Final = 1_000
+NOT_APPLICABLE: Final = "-"
+_MARKS: Final = {Style.GOOD: "✓ ", Style.WARNING: "▲ ", Style.BAD: "✖ "}
+_MIN_BAR_WIDTH: Final = 4
+_MAX_BAR_WIDTH: Final = 20
 _OUTCOME_STYLES: Final = {
     Outcome.UNAFFECTED: Style.GOOD,
     Outcome.UNKNOWN: Style.PLAIN,
@@ -38,19 +39,28 @@ class TableRow(NamedTuple):
     path: str = ""
     """The design field of a decision."""
     is_total: bool = False
+    shares: tuple[float | None, ...] = ()
+    """The length of each design's bar, from 0 to 1. None for an amount that is not fully known."""
 
 
-def split_verdict(verdict: Verdict, names: Sequence[str]) -> tuple[str, str]:
-    """Return a sentence that names the design to choose, or says that there is none, and why."""
-    if verdict.winner is None:
-        return "No winner.", printable(verdict.reason, _MAX_REASON_LENGTH)
-    name = printable(names[verdict.winner], MAX_VALUE_LENGTH)
-    return f"Choose {name}.", printable(verdict.follow_up, _MAX_REASON_LENGTH)
+def mark_outcome(cell: Cell) -> str:
+    """Return the text of a cell after the symbol of its outcome, which needs no color."""
+    return _MARKS.get(cell.style, "") + cell.text
 
 
-def describe_verdict(verdict: Verdict, names: Sequence[str]) -> str:
-    """Return the verdict and its reason as one paragraph."""
-    return " ".join(split_verdict(verdict, names))
+def draw_bars(row: TableRow, width: int, symbol: str) -> list[tuple[str, str]]:
+    """Return the text and the bar of each cell. The bars align, and end within ``width``."""
+    shares = row.shares or (None,) * len(row.cells)
+    pairs = list(zip((cell.text for cell in row.cells), shares, strict=True))
+    start = max((len(text) + 1 for text, share in pairs if share is not None), default=0)
+    length = min(width - start, _MAX_BAR_WIDTH)
+    cells = []
+    for text, share in pairs:
+        if share is None or length < _MIN_BAR_WIDTH:
+            cells.append((text, ""))
+        else:
+            cells.append((text.ljust(start), symbol * max(1, round(share * length))))
+    return cells
 
 
 def build_finding_count_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
@@ -69,12 +79,15 @@ def build_overhead_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
     return [TableRow("Self-managed components", cells, details)] if len(set(cells)) > 1 else []
 
 
-def build_scenario_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
-    """Return a row per failure scenario whose outcome differs."""
+def build_scenario_rows(
+    evaluations: Sequence[Evaluation], omitted: Collection[ScenarioId] = ()
+) -> list[TableRow]:
+    """Return a row per failure scenario whose outcome differs, apart from the ``omitted`` ones."""
     required = {result.scenario.id for e in evaluations for result in e.scenarios.required}
     return [
         build_scenario_row(results, is_required=results[0].scenario.id in required)
         for results in find_scenario_differences(evaluations)
+        if results[0].scenario.id not in omitted
     ]
 
 

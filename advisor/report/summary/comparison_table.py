@@ -1,47 +1,45 @@
-"""The table of a comparison, shared by the terminal, Markdown, the report and the wizard."""
+"""The one table of a comparison, which the wizard, the terminal, Markdown and the page show."""
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Sequence
+from functools import cached_property
 from typing import Final, NamedTuple
 
-from advisor.compare import Comparison, split_compared_costs, sum_environments
-from advisor.report.summary.comparison_costs import (
-    build_caveat_rows,
-    build_cost_row,
-    build_part_rows,
-)
+from advisor.compare import Comparison, sum_environments
+from advisor.model.text import printable
+from advisor.recommend import choose_design
+from advisor.report.summary.comparison_costs import build_cost_rows, build_total_rows
 from advisor.report.summary.comparison_decisions import build_decision_rows
-from advisor.report.summary.comparison_explanation import ExplanationText
+from advisor.report.summary.comparison_explanation import list_reasons, summarize_design
+from advisor.report.summary.comparison_goals import build_goal_rows, list_goal_scenarios
+from advisor.report.summary.comparison_problems import (
+    build_problem_count_row,
+    build_problem_rows,
+    build_transition_rows,
+    has_errors,
+)
 from advisor.report.summary.comparison_rows import (
+    MAX_VALUE_LENGTH,
     TableRow,
-    build_finding_count_rows,
     build_overhead_rows,
     build_scenario_rows,
 )
+from advisor.report.wording.gaps import describe_compared_gaps
 from advisor.report.wording.siblings import describe_combined_cost
+from advisor.report.wording.totals import describe_exclusions, describe_totals, name_exclusions
 
-ANSWERS: Final = "Answers that differ"
-CONSEQUENCES: Final = "What follows"
-RISKS: Final = "Failures and problems"
+ANSWERS: Final = "Other answers"
+CONSEQUENCES: Final = "Derived settings"
+FAILURES: Final = "Other failures"
+PROBLEMS: Final = "Problems"
 COST: Final = "Monthly cost"
+TRANSITIONS: Final = "Changing a running cluster"
 SAME_DECISIONS: Final = "The design decisions are the same."
-SAME_OUTCOMES: Final = "The designs survive the same failure scenarios."
-_WITHOUT_ANSWERS: Final = "Derived settings that differ"
-_OTHERS: Final = "Other differences"
-_DOCUMENT_ROWS: Final = 32
 
-_MIN_ROWS: Final = {ANSWERS: 4, CONSEQUENCES: 2, COST: 2}
-_GROWTH: Final = (
-    (ANSWERS, 6),
-    (COST, 4),
-    (CONSEQUENCES, 5),
-    (ANSWERS, sys.maxsize),
-    (COST, sys.maxsize),
-    (CONSEQUENCES, sys.maxsize),
-)
-"""Spare rows go to the sections in this order, until each has the given number."""
+_MAX_ANSWER_ROWS: Final = 6
+"""Other answers follow the main ones until there are this many. Main answers are never left out."""
+_MAX_REASON_LENGTH: Final = 1_000
 
 
 class Section(NamedTuple):
@@ -49,72 +47,111 @@ class Section(NamedTuple):
 
     title: str
     rows: Sequence[TableRow]
-    hidden: Sequence[TableRow] = ()
-    """The decisions that did not fit."""
 
 
 class ComparisonTable:
-    """The answers that differ, what follows from them, and where the cost differs."""
+    """A verdict, the main rows and a sentence for each design. ``sections`` has the other rows."""
 
-    def __init__(self, comparison: Comparison) -> None:
-        self._evaluations = evaluations = comparison.evaluations
-        self._answers, self._consequences = build_decision_rows(comparison)
-        self._overhead = build_overhead_rows(evaluations)
-        scenarios = build_scenario_rows(evaluations)
-        self._risks = [*scenarios, *build_finding_count_rows(evaluations)]
-        self._parts = split_compared_costs(evaluations)
-        self._totals = [
-            build_cost_row(evaluations, "Total"),
-            *build_caveat_rows(evaluations),
+    def __init__(self, comparison: Comparison, names: Sequence[str]) -> None:
+        self.comparison = comparison
+        self._evaluations = comparison.evaluations
+        self.names = tuple(printable(name, MAX_VALUE_LENGTH) for name in names)
+        self.verdict = choose_design(self._evaluations, self.names)
+        self.baseline = self.verdict.baseline
+        """The position of the design that differences count from."""
+        self._main_answers, self._answers, self._consequences = build_decision_rows(comparison)
+        # Designs that differ only in a minor setting must still show that setting.
+        minor = self._answers if self._main_answers or self._answers else self._consequences
+        while minor and len(self._main_answers) < _MAX_ANSWER_ROWS:
+            self._main_answers.append(minor.pop(0))
+
+    @property
+    def headline(self) -> str:
+        """The design to choose and why, or why there is none."""
+        if self.verdict.winner is None:
+            return f"No winner. {printable(self.verdict.reason, _MAX_REASON_LENGTH)}"
+        summary = printable(self.verdict.summary, _MAX_REASON_LENGTH)
+        return f"Choose {self.names[self.verdict.winner]}: {summary}"
+
+    @property
+    def titles(self) -> list[str]:
+        """The names as column headings, with a star for the winner."""
+        return [
+            f"★ {name}" if position == self.verdict.winner else name
+            for position, name in enumerate(self.names)
         ]
-        combined = sum_environments(evaluations)
-        self.combined_cost = describe_combined_cost(combined) if combined else ""
-        """What the designs cost together, if they are for different environments."""
-        self._has_same_outcomes = not scenarios
 
-    def list_similarities(self, explanations: Sequence[ExplanationText]) -> list[str]:
-        """Return sentences in place of the sections that have no rows, unless the risks tell."""
-        sentences = [] if self._answers or self._consequences else [SAME_DECISIONS]
-        if self._has_same_outcomes and not any(text.risks for text in explanations):
-            sentences.append(SAME_OUTCOMES)
-        return sentences
+    @cached_property
+    def main_rows(self) -> list[TableRow]:
+        """The totals, the goals and the answers that differ."""
+        rows = [*build_total_rows(self._evaluations), *build_goal_rows(self._evaluations)]
+        if has_errors(self._evaluations):
+            rows.append(build_problem_count_row(self._evaluations))
+        return rows + self._main_answers
 
-    def list_sections(self, max_rows: int = sys.maxsize) -> list[Section]:
-        """Return the sections that have rows, without minor ones beyond ``max_rows``.
+    @cached_property
+    def sentences(self) -> dict[int, str]:
+        """By position, how each design differs from the baseline. Siblings have no sentences."""
+        if sum_environments(self._evaluations):
+            return {}
+        baseline, baseline_name = self._evaluations[self.baseline], self.names[self.baseline]
+        lead = f"Compared with {baseline_name}, " if self.verdict.winner is None else ""
+        return {
+            position: lead + summarize_design(evaluation, name, baseline, baseline_name)
+            for position, (evaluation, name) in enumerate(
+                zip(self._evaluations, self.names, strict=True)
+            )
+            if position != self.baseline
+        }
 
-        Failure scenarios and the main rows of each section are kept, even if they are more.
-        """
-        counts = self._count_rows(max_rows)
-        answers, follows = counts[ANSWERS], counts[CONSEQUENCES]
-        costs = build_part_rows(self._parts, counts[COST], self._evaluations)
+    @property
+    def notes(self) -> list[str]:
+        """What holds for all designs."""
+        notes = []
+        if combined := sum_environments(self._evaluations):
+            notes.append(describe_combined_cost(combined))
+        if not self._main_answers:
+            notes.append(SAME_DECISIONS)
+        first, *others = {name_exclusions(each.bill) for each in self._evaluations}
+        if first and not others:
+            notes.append(f"The totals exclude {first}.")
+        return notes
+
+    @property
+    def caveats(self) -> list[str]:
+        """What qualifies each total, apart from the gaps of its input and what ``notes`` says."""
+        bills = [each.bill for each in self._evaluations]
+        texts = describe_totals(self.names, bills, names_gaps=False)
+        return [text for text in texts if text != describe_exclusions(bills[0])]
+
+    @property
+    def gaps(self) -> list[str]:
+        """What could not be read or priced, after the names of the designs that it concerns."""
+        return describe_compared_gaps(self.names, [each.design for each in self._evaluations])
+
+    @cached_property
+    def sections(self) -> list[Section]:
+        """The rows after the main ones, without empty sections."""
+        evaluations = self._evaluations
+        problems = build_problem_rows(evaluations)
+        if not has_errors(evaluations):
+            problems.insert(0, build_problem_count_row(evaluations))
         sections = (
-            Section(ANSWERS, self._answers[:answers], self._answers[answers:]),
-            Section(
-                CONSEQUENCES if self._answers else _WITHOUT_ANSWERS,
-                [*self._consequences[:follows], *self._overhead],
-                self._consequences[follows:],
-            ),
-            Section(RISKS, self._risks),
-            Section(COST, [*costs, *self._totals]),
+            Section(ANSWERS, self._answers),
+            Section(FAILURES, build_scenario_rows(evaluations, list_goal_scenarios(evaluations))),
+            Section(PROBLEMS, problems),
+            Section(TRANSITIONS, build_transition_rows(self.comparison)),
+            Section(COST, build_cost_rows(evaluations, self.baseline)),
+            Section(CONSEQUENCES, [*build_overhead_rows(evaluations), *self._consequences]),
         )
         return [section for section in sections if section.rows]
 
-    def list_document_sections(self) -> list[Section]:
-        """Return every row, with the minor decisions after the cost."""
-        sections = self.list_sections(_DOCUMENT_ROWS)
-        others = [row for section in sections for row in section.hidden]
-        return [*sections, Section(_OTHERS, others)] if others else sections
+    @property
+    def minor_decisions(self) -> list[TableRow]:
+        """The differing decisions that are not among the main rows."""
+        return [*self._answers, *self._consequences]
 
-    def _count_rows(self, max_rows: int) -> dict[str, int]:
-        available = {
-            ANSWERS: len(self._answers),
-            CONSEQUENCES: len(self._consequences),
-            COST: sum(part.differs for part in self._parts),
-        }
-        counts = {title: min(count, _MIN_ROWS[title]) for title, count in available.items()}
-        rest_of_cost = 1
-        fixed = len(self._overhead) + len(self._risks) + rest_of_cost + len(self._totals)
-        for title, wanted in _GROWTH:
-            spare = max(0, max_rows - fixed - sum(counts.values()))
-            counts[title] = min(available[title], wanted, counts[title] + spare)
-        return counts
+    @cached_property
+    def reasons(self) -> list[str]:
+        """The long form of the verdict and the sentences: why costs differ, and what is risked."""
+        return list_reasons(self._evaluations, self.names, self.verdict)

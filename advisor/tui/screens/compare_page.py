@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.store.files import slugify_design_name
 from advisor.tui.screens.export_writing import write_page
-from advisor.tui.screens.picker import Picker, PickerItem
 
 if TYPE_CHECKING:
     from textual.app import App
 
     from advisor.evaluate import Evaluation
+    from advisor.report.summary.comparison_table import ComparisonTable
     from advisor.tui import WizardContext
+
+_MAX_NAMES_IN_FILE: Final = 3
 
 
 class ComparedDesign(NamedTuple):
@@ -30,40 +33,24 @@ class ComparedDesign(NamedTuple):
 
 
 async def write_comparison_page(
-    app: App[Any], designs: Sequence[ComparedDesign], opening: WizardContext, variants_of: str
+    app: App[Any],
+    table: ComparisonTable,
+    designs: Sequence[ComparedDesign],
+    opening: WizardContext,
+    variants_of: str,
 ) -> None:
-    """Ask where to write the page that compares the first design with another, and say where."""
-    from advisor.report.record import RecordContext, build_comparison_record, html
+    """Ask where to write the page with all designs, and say where it is."""
+    from advisor.report.record.comparison_page import render_comparison_page
 
-    first, other = designs[0], await _choose_other(app, designs)
-    search = opening.build_search_context()
-    if other is None or search is None:
-        return
-    own, others = (
-        RecordContext(search.catalog, search.parameters, search.rules, search.evaluate, warnings)
-        for warnings in (first.warnings, other.warnings)
-    )
-    names = (first.name, other.name)
-    pair = (first.evaluation, other.evaluation)
-
-    def render_page() -> str:
-        return html(build_comparison_record(pair, (own, others), names))
-
-    suggested = "-vs-".join(slugify_design_name(Path(name).stem) for name in names) + ".html"
+    warnings = [text for design in designs for text in design.warnings]
+    render_page = partial(render_comparison_page, table, warnings)
+    names = [slugify_design_name(Path(design.name).stem) for design in designs]
+    if len(names) > _MAX_NAMES_IN_FILE:
+        names[1:] = [f"{len(names) - 1}-others"]
+    suggested = "-vs-".join(names) + ".html"
     if variants_of:
         suggested = f"{slugify_design_name(Path(variants_of).stem)}-{suggested}"
     inputs = [file for design in designs for file in design.files]
     outcome = await write_page(app, "comparison", render_page, suggested, opening.store, inputs)
     if outcome is not None and not app.is_web:  # a download announces itself
         app.notify("\n".join((outcome.status, *outcome.notes)), timeout=10, markup=False)
-
-
-async def _choose_other(app: App[Any], designs: Sequence[ComparedDesign]) -> ComparedDesign | None:
-    first, *others = designs
-    if len(others) == 1:
-        return others[0]
-    items = [PickerItem(design, design.name) for design in others]
-    chosen = await app.push_screen_wait(
-        Picker(f"Write a page that compares {first.name} with", items)
-    )
-    return chosen[0] if chosen else None

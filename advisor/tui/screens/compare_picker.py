@@ -29,8 +29,6 @@ if TYPE_CHECKING:
     from advisor.tui import WizardContext
     from advisor.tui.open_design import OpenDesign
 
-_MAX_DESIGNS: Final = 4
-
 
 class _Variant(NamedTuple):
     """The open design with another answer to one question."""
@@ -67,7 +65,7 @@ async def choose_designs(
     ``originals`` has the design that each copy was made from, which is offered first.
     """
     subject = (work.origin or work.design.name) if work else saved_name
-    least, most = (1, _MAX_DESIGNS - 1) if subject else (2, _MAX_DESIGNS)
+    least = 1 if subject else 2
     title = f"Compare {subject} with" if subject else "Select designs to compare"
     original = originals.get(subject)
     notes = {subject: "as last saved", original: "the original"}
@@ -80,9 +78,6 @@ async def choose_designs(
     items = [item for item in listed if not _is_unchanged_open_design(item, work)]
     chosen = await app.push_screen_wait(Picker(title, items, several=True, least=least))
     if chosen is None:
-        return None
-    if len(chosen) > most:
-        app.notify(f"Choose at most {most} designs.", severity="warning")
         return None
     # The open design has an empty reference. Differences count from the first design.
     references = [saved_name, *chosen] if subject else chosen

@@ -556,7 +556,7 @@ def app(**fields):
         "another budget": (
             [{}, {"design": LIMITED}],
             None,
-            "different budgets (goals.monthly_budget_usd: not set vs 1000), so none is the best.",
+            "different budgets (not set vs 1000), so none is the best.",
         ),
         "another budget and workload": (
             [{}, {"design": eks({BUDGET: 1000, "workload.pods": 7})}],

@@ -198,6 +198,7 @@ def test_comparing_siblings_adds_them_up_and_chooses_none():
 def test_a_sum_keeps_the_caveats_of_its_totals():
     _, staging, _ = derive_family()
     changes = {"nodes.pools[0].purchase": "savings-plan-1y", "storage.unknown_volume_type": "gp9"}
+    changes["name"] = staging.origin.sibling_of
     production = paths.replace(presets.load("eks-standard"), changes)
     cost = sum_environments([get_context().evaluate(each) for each in (production, staging)])
     assert describe_combined_cost(cost).count("at least") == 2

@@ -32,6 +32,7 @@ from advisor.report.architecture.describe import describe_architecture
 from advisor.report.comparison import format_comparison_details
 from advisor.report.layout.screen import Screen
 from advisor.report.summary.comparison_explanation import describe_explanations
+from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.scenarios import ScenarioChange, ScenarioId
 from tests.support.tables import named_cases
 from tests.unit.recommend.records import eks, sketch
@@ -621,7 +622,7 @@ def test_a_smaller_served_share_is_given_in_figures_and_not_denied_by_the_detail
     (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
     assert "serve 36% of the peak load instead of 44% when an AZ is impaired" in text.risks
     assert "because" not in text.risks
-    details = format_comparison_details(compare(pair), "ab", "", Screen(100))
+    details = format_comparison_details(ComparisonTable(compare(pair), "ab"), "", Screen(100))
     assert "only in the share of the load that is served" in str(list(details))
 
 
@@ -724,9 +725,11 @@ def test_a_third_az_wins_although_both_designs_survive_an_outage():
     three = api.propose(get_context(), pods=60).recommended
     two = paths.replace(three, {"placement.zones": three.placement.zones[:2]})
     pair = [get_context().evaluate(d) for d in (three, paths.replace(two, nodes(20)))]
-    both = "Both designs survive an AZ outage, but a loses a third of its nodes instead of half."
+    both = "a and b survive an AZ outage, but a loses a third of its nodes instead of half."
     assert choose_design(pair, "ab").reason.startswith(f"{both} Choosing b would cost $")
-    assert "Both" not in choose_design([pair[0], get_context().evaluate(two)], "ab").reason
+    assert (
+        "a and b survive" not in choose_design([pair[0], get_context().evaluate(two)], "ab").reason
+    )
 
 
 def test_the_components_that_only_the_cheaper_design_leaves_to_the_team():

@@ -1,6 +1,6 @@
 """The whole text of a comparison, and the rows and JSON behind it."""
 
-from dataclasses import replace
+import re
 from decimal import Decimal
 from functools import cache
 
@@ -17,14 +17,15 @@ from advisor.compare import (
 )
 from advisor.model import paths
 from advisor.report.comparison import comparison_data
-from advisor.report.document import ListBlock, Paragraph
-from advisor.report.layout.screen import Screen
-from advisor.report.record import RecordContext, build_comparison_record, markdown
+from advisor.report.document import Paragraph
+from advisor.report.layout.screen import Cell, Screen, Style
+from advisor.report.record.comparison_page import render_comparison_page
 from advisor.report.record.comparison_section import build_comparison
 from advisor.report.summary.comparison import summarize_comparison
-from advisor.report.summary.comparison_costs import build_part_rows
+from advisor.report.summary.comparison_costs import build_cost_rows
 from advisor.report.summary.comparison_explanation import serialize_explanation
-from advisor.report.summary.comparison_table import SAME_DECISIONS, SAME_OUTCOMES, ComparisonTable
+from advisor.report.summary.comparison_rows import TableRow, draw_bars
+from advisor.report.summary.comparison_table import SAME_DECISIONS, ComparisonTable
 from advisor.store.designs import DesignStore
 from advisor.update_behavior import UpdateBehavior
 from tests.support.snapshots import TextSnapshot
@@ -43,6 +44,8 @@ from tests.unit.report.test_comparison_explanation import (
     get_context,
     nodes,
 )
+
+BUDGET = "goals.monthly_budget_usd"
 
 
 @pytest.mark.slow(except_first=True)
@@ -63,7 +66,10 @@ def test_the_summary(designs, snapshot, tmp_path):
     for name, changes in zip("abc", designs, strict=False):
         design = paths.replace(build(changes).design, {"name": name})
         clusters.append(api.load(str(store.save(name, design).path), get_context()))
-    text = summarize_comparison(api.compare(clusters), Screen(100))
+    result = api.compare(clusters)
+    text = summarize_comparison(
+        result, ComparisonTable(result.comparison, result.names), Screen(100)
+    )
     assert text == snapshot.use_extension(TextSnapshot)
 
 
@@ -95,6 +101,12 @@ def find_rows(*designs):
 
 def test_a_name_and_a_description_are_no_difference():
     assert find_rows({}, {"name": "other", "title": "Other", "story": "Once."}) == {}
+
+
+def test_no_value_and_no_items_are_no_difference():
+    path = "regions.backup_regions"
+    assert find_rows({path: None}, {path: []}) == {}
+    assert path in find_rows({path: None}, {path: ["eu-west-1"]})
 
 
 def test_only_a_fixed_field_with_two_answers_is_irreversible():
@@ -183,25 +195,110 @@ def test_the_json_has_the_given_names_or_those_of_the_designs(names):
     assert tuple(data["designs"]) == (names or ("eks-standard", "ha-kops"))
 
 
+def build_table(*designs, names="abcdef"):
+    return ComparisonTable(compare(list(map(build, designs))), names[: len(designs)])
+
+
+def find_row(table, label):
+    return next(row for row in table.main_rows if row.label == label)
+
+
+def test_only_equal_designs_are_called_the_same():
+    assert SAME_DECISIONS in build_table({}, {}).notes
+    assert SAME_DECISIONS not in build_table({}, {f"{POOL}.max": 70}).notes
+
+
 @pytest.mark.slow(except_first=True)
 @named_cases(
-    "other, sentences",
+    "designs, headline",
     {
-        "nothing differs": ({}, [SAME_DECISIONS, SAME_OUTCOMES]),
-        "an answer differs": ({f"{POOL}.max": 70}, [SAME_OUTCOMES]),
-        "the risks tell": (nodes(9), []),
-        "an outcome differs": (ONE_NAT, []),
+        "one survives": (({}, ONE_NAT), "Choose a: the only design that survives an AZ outage."),
+        "a cheaper one does not": (
+            (ONE_NAT, nodes(9), {}),
+            "Choose c: the cheapest design that survives an AZ outage.",
+        ),
+        "all survive": (
+            (nodes(9), {}),
+            "Choose b: the cheapest design, and no other meets the requirements better.",
+        ),
+        "one fits the budget": (
+            (nodes(30) | {BUDGET: 5000}, {BUDGET: 5000}),
+            "Choose b: the only design that stays within the budget.",
+        ),
+        "the other one may": (
+            ({}, UNPRICED),
+            "Choose a: the only design that is known to meet all requirements.",
+        ),
+        "a cheaper one has a warning": (
+            ({}, VIRGINIA),
+            'Choose a: it avoids the warning "Backups are not copied to a second Region".',
+        ),
+        "no design fits the budget": (
+            (nodes(30) | {BUDGET: 100}, {BUDGET: 100}),
+            "Choose b: no design meets all requirements, and it comes closest.",
+        ),
     },
 )
-def test_what_is_the_same_is_said_once(other, sentences):
-    table = ComparisonTable(compare([build({}), build(other)]))
-    assert table.list_similarities(explain({}, other)) == sentences
-    assert (SAME_OUTCOMES in table.list_similarities([])) is (other is not ONE_NAT)
+def test_the_verdict_is_one_line(designs, headline):
+    assert build_table(*designs).headline == headline
+
+
+def test_after_a_tie_the_differences_count_from_one_of_the_best():
+    table = build_table(ONE_NAT, {}, {})
+    assert table.headline.endswith("cost the same. No other design is better.")
+    assert list(table.sentences) == [0, 2]
+    assert table.sentences[2] == "Compared with b, c costs the same."
+
+
+def test_a_budget_is_met_missed_unknown_or_not_set():
+    table = build_table({BUDGET: 5000}, {BUDGET: 100}, UNPRICED | {BUDGET: 5000}, {})
+    assert find_row(table, "Budget").cells == (
+        Cell("within $5,000", Style.GOOD),
+        Cell("over $100", Style.BAD),
+        Cell("unknown"),
+        Cell("-"),
+    )
+    assert find_row(table, "Per month").shares == (1, 1, None, 1), "a lower bound has no bar"
+
+
+@pytest.mark.parametrize(
+    ("width", "cells"),
+    [
+        (15, [("$1,000 ", "########"), ("$500   ", "####"), ("at least $1", "")]),
+        (10, [("$1,000", ""), ("$500", ""), ("at least $1", "")]),
+    ],
+)
+def test_bars_start_in_one_column_if_they_fit(width, cells):
+    amounts = tuple(map(Cell, ("$1,000", "$500", "at least $1")))
+    assert draw_bars(TableRow("", amounts, shares=(1, 0.5, None)), width, "#") == cells
+
+
+def test_unrelated_environments_are_not_added_up():
+    table = build_table({"preset": "dev"}, {"preset": "eks-auto"})
+    assert "Together" not in " ".join(table.notes)
+    assert comparison_data(table.comparison)["environments_total"] is None
+    assert "goals." not in table.headline
+
+
+def test_a_name_stays_text_on_the_page():
+    name = '<i a="b">&amp;'
+    page = render_comparison_page(build_table({}, ONE_NAT, names=(name, f"{name}2")), [name])
+    assert "<i " not in page
+    assert "<figcaption>★ &lt;i a=&quot;b&quot;&gt;&amp;amp;</figcaption>" in page
+
+
+def test_the_page_opens_with_the_table_and_the_diagrams_and_folds_the_rest():
+    page = render_comparison_page(build_table({}, ONE_NAT, VIRGINIA), ["A warning about b."])
+    top, _, rest = page.partition("</main>")
+    assert (top.count("<table"), top.count("<svg"), top.count("<details")) == (1, 3, 0)
+    assert '<td class="bad">✖ workloads down</td>' in top
+    assert "A warning about b." in top
+    assert re.sub(r"(?s)<details>.*?</details>", "", rest).split() == ["</body>", "</html>"]
 
 
 def test_a_cost_row_names_the_items_that_differ():
     pair = [build({}), build({f"{POOL}.root.size_gib": 500})]
-    row = build_part_rows(split_compared_costs(pair), 3, pair)[0]
+    row = build_cost_rows(pair)[0]
     assert row.details == (
         "EBS gp3, 64 GiB $36.57; other items are equal",
         "EBS gp3, 500 GiB $285.60; other items are equal",
@@ -209,28 +306,16 @@ def test_a_cost_row_names_the_items_that_differ():
 
 
 @pytest.mark.parametrize("is_baseline", [False, True])
-def test_the_page_explains_the_comparison_from_its_baseline(is_baseline):
+def test_the_record_explains_the_comparison_from_its_baseline(is_baseline):
     pair, rules = (build({}), build(ONE_NAT)), get_context().rules
     (text,) = explain({}, ONE_NAT)
     order = slice(None, None, -1 if is_baseline else 1)
     verdict, *blocks = build_comparison(
         *pair[order], rules, ("a", "b")[order], is_baseline=is_baseline
     )
-    assert verdict.text.startswith("Choose a.")
-    causes = ListBlock((str(text.causes[0]),))
-    assert blocks[:3] == [Paragraph(text.lead), causes, Paragraph(text.risks)]
-
-
-@pytest.mark.slow
-def test_a_page_describes_the_winner_and_has_the_warnings_of_both_designs(snapshot):
-    context = get_context()
-    services = (context.catalog, context.parameters, context.rules, context.evaluate)
-    contexts = tuple(RecordContext(*services, (f"A warning about {name}.",)) for name in "ab")
-    pair = (build({"preset": "dev"}), build({"preset": "dev", f"{POOL}.root.size_gib": 900}))
-    record = build_comparison_record(pair, contexts, ("a", "b"))
-    assert record.title == "a compared with b"
-    text = markdown(replace(record, appendix=()))
-    assert text == snapshot.use_extension(TextSnapshot)
+    assert verdict.text.startswith("Choose a:")
+    assert blocks[0].head == ("Design", "a", "b")
+    assert Paragraph(text.risks) in blocks
 
 
 def test_an_import_without_node_groups_has_unknown_answers_only_about_them():

@@ -1,4 +1,4 @@
-"""A comparison leads with the answers that differ, and its amounts add up."""
+"""A comparison leads with the totals, the goals and the answers, and its amounts add up."""
 
 import re
 from decimal import Decimal
@@ -6,14 +6,23 @@ from decimal import Decimal
 import pytest
 
 from advisor import api, presets
+from advisor.actions.problem_order import ProblemKind
 from advisor.compare import compare
 from advisor.model import paths
 from advisor.recommend.answers import get_question
 from advisor.report.comparison import comparison_data
 from advisor.report.layout.screen import Screen
-from advisor.report.summary.comparison import render_comparison_markdown, summarize_comparison
-from advisor.report.summary.comparison_table import ANSWERS, CONSEQUENCES, COST, ComparisonTable
+from advisor.report.summary.comparison import format_section
+from advisor.report.summary.comparison_table import (
+    ANSWERS,
+    CONSEQUENCES,
+    COST,
+    PROBLEMS,
+    ComparisonTable,
+    Section,
+)
 from advisor.session import Session
+from advisor.tui.problem_marks import list_problem_marks
 
 pytestmark = pytest.mark.slow
 
@@ -51,6 +60,8 @@ def designs(context, tmp_path_factory):
     return {name: presets.load(name) for name in presets.names()} | {
         "recommended": recommended,
         "cheapest": proposed.proposals.fitting[0].design,
+        "one-az": answer("zone-count", 1),
+        "two-az": answer("zone-count", 2),
         "one-nat": answer("nat", "single"),
         "virginia": answer("region", "us-east-1"),
         "larger": answer("pods", 600),
@@ -66,11 +77,21 @@ def compared(context, designs):
     return lambda names: compare([context.evaluate(designs[name]) for name in names.split()])
 
 
-def read_sections(comparison, max_rows=1000):
-    return {
-        section.title: {row.label: [cell.text for cell in row.cells] for row in section.rows}
-        for section in ComparisonTable(comparison).list_sections(max_rows)
-    }
+@pytest.fixture
+def build_table(compared):
+    return lambda names: ComparisonTable(compared(names), names.split())
+
+
+def read_rows(rows):
+    return {row.label: [cell.text for cell in row.cells] for row in rows}
+
+
+def read_sections(table):
+    return {section.title: read_rows(section.rows) for section in table.sections}
+
+
+def list_answers(table):
+    return [row.label for row in table.main_rows if row.path or row.label == "Nodes"]
 
 
 def read_amounts(cell):
@@ -78,33 +99,72 @@ def read_amounts(cell):
     return Decimal(minus + amount), Decimal(f"{sign}{change}" if sign else 0)
 
 
+def test_one_two_and_three_azs(build_table):
+    table = build_table("one-az two-az recommended")
+    rows = read_rows(table.main_rows)
+    assert list(rows)[:3] == ["Per month", "AZ outage", "AZs"]
+    assert rows["AZ outage"] == ["workloads down", "survives", "survives"]
+    assert rows["AZs"] == ["1 AZ", "2 AZs", "3 AZs"]
+    assert "Availability Zones" not in read_rows([*table.main_rows, *table.minor_decisions])
+    assert table.headline == "Choose recommended: the cheapest design that survives an AZ outage."
+    assert list(table.sentences) == [0, 1]
+    assert table.sentences[0].endswith(", but its workloads are down when an AZ is down.")
+    assert "half of the nodes are spare with two AZs" in table.sentences[1]
+    totals = [each.bill.total for each in table.comparison.evaluations]
+    assert table.main_rows[0].shares == pytest.approx([float(t / max(totals)) for t in totals])
+    assert "Both" not in table.verdict.reason
+
+
+def test_no_risk_is_named_twice(build_table):
+    table = build_table("one-nat two-az larger")
+    assert table.baseline == 0
+    assert " ".join(table.reasons).count("Risks of the cheaper design, one-nat") == 1
+
+
 @pytest.mark.parametrize(
-    ("names", "answers", "consequences"),
+    ("names", "answers"),
     [
-        ("recommended one-nat", ["NAT gateways"], []),
-        ("recommended cheapest", ["Node autoscaler", "Spot share of vCPUs"], ["Nodes"]),
-        ("recommended larger", ["Size in pods"], ["Total CPU requests", "Nodes"]),
-        ("recommended virginia", ["AWS Region"], ["Availability Zones"]),
-        ("import larger-import", ["Nodes"], []),
-        ("eks-standard higher-limit", ["Maximum node count"], []),
+        ("recommended one-nat", ["Egress"]),
+        ("recommended cheapest", ["Autoscaler", "Nodes"]),
+        ("recommended larger", ["Size", "Nodes"]),
+        ("recommended virginia", ["Region"]),
+        ("import larger-import", ["Nodes"]),
+        ("eks-standard higher-limit", ["Maximum node count"]),
     ],
 )
-def test_the_answers_come_before_what_follows(compared, names, answers, consequences):
-    sections = read_sections(compared(names))
-    assert next(iter(sections)) == ANSWERS
-    assert list(sections[ANSWERS]) == answers
-    follows = set(sections.get(CONSEQUENCES, ()))
-    assert set(consequences) <= follows
-    assert not follows & {"Instance types", "Minimum node count", "Desired node count"}
+def test_the_main_rows_have_the_answers_but_not_what_follows(build_table, names, answers):
+    table = build_table(names)
+    assert list_answers(table) == answers
+    others = read_rows(table.minor_decisions).keys()
+    assert not others & {"Instance types", "Minimum node count", "Desired node count"}
 
 
-def test_without_a_record_a_question_of_one_platform_follows_from_it(compared):
-    sections = read_sections(compared("eks-standard ha-kops"))
-    assert {"Control plane type", "CNI plugin", "Nodes"} <= set(sections[ANSWERS])
-    assert sections[CONSEQUENCES]["etcd topology"] == ["-", "Stacked"]
+def test_without_a_record_a_question_of_one_platform_follows_from_it(build_table):
+    table = build_table("eks-standard ha-kops")
+    assert {"Platform", "etcd", "CNI", "Nodes"} <= set(list_answers(table))
+    sections = read_sections(table)
+    assert all(cells.count("-") == 0 for cells in sections[ANSWERS].values())
+    assert any(cells[0] == "-" for cells in sections[CONSEQUENCES].values())
 
 
-@pytest.mark.parametrize("max_rows", [1, 20, 1000])
+def test_problems_are_counted_as_in_the_wizard(build_table):
+    table = build_table("one-az recommended")
+    kinds = [mark.kind for mark in list_problem_marks(table.comparison.evaluations[0])]
+    text = read_sections(table)[PROBLEMS]["Open problems"][0]
+    assert text.startswith(f"{kinds.count(ProblemKind.OUTAGE)} outage risks, ")
+    assert sum(map(int, re.findall(r"\d+", text))) == len(kinds)
+
+
+@pytest.mark.parametrize("width", [40, 80, 120])
+def test_designs_that_do_not_fit_continue_below(build_table, width):
+    table = build_table("one-az two-az recommended one-nat cheapest virginia")
+    lines = format_section(Section("", table.main_rows), table.names, Screen(width))
+    assert max(map(len, lines)) <= width
+    totals = [line for line in lines if line.startswith("Per month")]
+    assert re.findall(r"\$[\d,]+", " ".join(totals)) == read_rows(table.main_rows)["Per month"]
+    assert len(totals) == {40: 6, 80: 2, 120: 2}[width]
+
+
 @pytest.mark.parametrize(
     "names",
     [
@@ -117,12 +177,12 @@ def test_without_a_record_a_question_of_one_platform_follows_from_it(compared):
         " ".join(presets.names()),
     ],
 )
-def test_the_amounts_and_their_differences_add_up(compared, names, max_rows):
-    comparison = compared(names)
-    rows = read_sections(comparison, max_rows)[COST]
+def test_the_amounts_and_their_differences_add_up(build_table, names):
+    table = build_table(names)
+    comparison, rows = table.comparison, read_sections(table)[COST]
     parts = [rows[label] for label in list(rows)[: list(rows).index("Total")]]
     assert len(parts) >= 2
-    first = comparison.evaluations[0].bill
+    first = comparison.evaluations[table.baseline].bill
     for position, evaluation in enumerate(comparison.evaluations):
         amounts, changes = zip(*(read_amounts(cells[position]) for cells in parts), strict=True)
         total, change = read_amounts(rows["Total"][position])
@@ -134,10 +194,11 @@ def test_the_amounts_and_their_differences_add_up(compared, names, max_rows):
             assert not any((*changes, change))
 
 
-def test_the_system_nodes_and_spot_are_separate_savings(compared):
-    rows = read_sections(compared("recommended cheapest"))[COST]
+def test_the_system_nodes_and_spot_are_separate_savings(build_table):
+    rows = read_sections(build_table("recommended cheapest"))[COST]
     assert read_amounts(rows["System nodes"][1])[0] == 0
-    assert read_amounts(rows["Worker nodes"][1])[1] < 0
+    recommended, cheapest = (read_amounts(cell)[0] for cell in rows["Worker nodes"])
+    assert cheapest < recommended
 
 
 def test_json_says_who_answered_and_where_the_cost_differs(compared):
@@ -150,20 +211,11 @@ def test_json_says_who_answered_and_where_the_cost_differs(compared):
     assert (nat["path"], nat["given_in"]) == ("network.nat.mode", [1])
 
 
-def test_text_and_markdown_have_the_same_sections(context, designs):
-    pair = [paths.replace(designs[name], {"name": name}) for name in ("recommended", "cheapest")]
-    result = api.compare([api.load(design, context) for design in pair])
-    titles = list(read_sections(result.comparison))
-    text = summarize_comparison(result, Screen(80))
-    assert [line for line in text.splitlines() if line in titles] == titles
-    assert "..." not in text
-    assert re.findall(r"\n\n\| (.+?) \|", render_comparison_markdown(result)) == titles
-
-
 def test_a_disabled_feature_does_not_follow_from_one_that_does_not_apply(context, designs):
     session = Session(designs["recommended"], context.evaluate, catalog=context.catalog)
     before = session.evaluation
     session.answer(get_question("cni"), "cilium")
     comparison = compare([before, session.evaluation])
     assert ("Disabled", "") in [row.answers for row in comparison.differences]
-    assert ["Disabled", "-"] not in read_sections(comparison).get(CONSEQUENCES, {}).values()
+    table = ComparisonTable(comparison, "ab")
+    assert ["Disabled", "-"] not in read_rows([*table.main_rows, *table.minor_decisions]).values()

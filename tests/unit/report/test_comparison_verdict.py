@@ -63,7 +63,7 @@ def test_the_record_leads_with_scenarios_and_departures(context, one_and_three):
     main = markdown(build_decision_record(one, bench, against=three)).partition("## Appendix")[0]
     for expected in (
         "AZ down: missed",
-        "Choose three.",
+        "Choose three:",
         "| An AZ is down (required) |",
         "| Control plane node count | 1 node | 3 nodes (+",
     ):
