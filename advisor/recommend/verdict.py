@@ -104,9 +104,11 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
 
 def _summarize_win(winner: Candidate, rivals: Sequence[Candidate]) -> str:
     """Say what sets the winner apart from all rivals. Price is a reason only where it is known."""
-    if winner.missed_goals or winner.exceeds_budget:
-        return "no design meets all requirements, and it comes closest"
     fitting = [each for each in rivals if not (each.missed_goals or each.exceeds_budget)]
+    if winner.missed_goals or winner.exceeds_budget:
+        if fitting:  # their errors count for more than the winner's missed goal
+            return describe_advantage(winner, *find_runner_up(winner, fitting))
+        return f"no design {_name_all_goals([winner, *rivals])}, and it comes closest"
     if not fitting:
         return f"the only design that {_name_deciding_goal(rivals)}"
     not_costlier = [each for each in fitting if not _is_cheaper(winner, each)]
@@ -132,6 +134,11 @@ def _name_deciding_goal(losers: Sequence[Candidate]) -> str:
         return "survives an AZ outage"
     if all(each.exceeds_budget for each in losers):
         return "stays within the budget"
+    return _name_all_goals(losers)
+
+
+def _name_all_goals(losers: Sequence[Candidate]) -> str:
+    """A goal whose result is unknown may still be met."""
     if all(any(goal.met is False for goal in each.requirements) for each in losers):
         return "meets all requirements"
     return "is known to meet all requirements"
