@@ -331,7 +331,7 @@ async def test_two_saved_designs_get_a_verdict_unless_their_requirements_differ(
         screen = await user.wait_for("AZ outage", without="$/month")
         assert "3 nodes" in screen
 
-        await user.press("o", then="three  saved")
+        await user.press("o", then="Problems", without="Per month")
         await user.press("c", then="Compare three with")
         await user.type("dev")
         screen = await user.press("enter", then="No winner.")

@@ -136,7 +136,7 @@ class CompareScreen(WizardScreen[None]):
     def _count_spare_lines(self) -> int:
         """Return the lines that the text leaves, whether or not the pictures now squeeze it."""
         texts = (self.query_one("#verdict"), *self.query("#sentences Static"))
-        used = self._grid.virtual_size.height + sum(text.outer_size.height for text in texts)
+        used: int = self._grid.virtual_size.height + sum(text.outer_size.height for text in texts)
         return self.query_one("#compare-body").size.height - used - 1
 
     def take_focus(self) -> None:
