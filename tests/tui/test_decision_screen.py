@@ -133,6 +133,7 @@ async def test_a_stored_design_offers_to_resize_its_nodes(wizard, store):
         await pilot.press("k")
         assert app.work.design.nodes.pools[0].min == 6
         await app.screen.run_action("resize")
+        await wait_until_idle(pilot)
         assert app.work.design.nodes.pools[0].min > 6
 
 

@@ -148,7 +148,7 @@ async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsave
         text = await wait_for_screen(
             pilot, lambda text: "Written:" in text and "cannot hold" in text
         )
-        assert "● changes that the files cannot hold" in text
+        assert "● not writable to files" in text
 
 
 async def test_a_fix_that_eksctl_never_applies_is_an_instruction(prepare):

@@ -110,7 +110,7 @@ async def test_a_fix_with_a_condition_asks_first_and_is_then_written(prepare):
         text = await wait_for_screen(
             pilot, lambda text: "not writable to files" in text.splitlines()[0]
         )
-        assert "● changes that the files cannot hold" in text
+        assert "● not writable to files" in text
     assert "allow: false" in Path("cluster.yaml").read_text()
 
 

@@ -56,7 +56,7 @@ class DecisionLayout:
             return
         self._table_height = self._take(table.count_lines(1))
         extra = table.count_extra_lines_of_cheapest(MAX_ROW_HEIGHT)
-        self._table_height += self._take(extra)
+        self._table_height += self._take(extra + table.count_cut_rows())
         if self._spare > fewest + 1:
             self._table_height += self._take(
                 table.count_extra_lines_of_cheapest(MAX_ROW_HEIGHT + 1) - extra

@@ -271,6 +271,14 @@ class OptionTable:
         limit = min(row_height, self._limit_row_height(cheapest, 1))
         return self._measure_row(cheapest, limit) - 1 if self._rows else 0
 
+    def count_cut_rows(self) -> int:
+        """Return how many rows, besides the cheapest, need a second line for their first note."""
+        return sum(map(self._needs_second_line, self._by_cost[1:]))
+
+    def _needs_second_line(self, position: int) -> bool:
+        is_allowed = self._limit_row_height(position, MAX_ROW_HEIGHT) > 1
+        return is_allowed and self._fits_only_below(position)
+
     @cached_property
     def _by_cost(self) -> list[int]:
         """The positions, cheapest first.
@@ -297,7 +305,7 @@ class OptionTable:
         return usual if is_grave or (not choice.summary and self._fits_only_below(position)) else 1
 
     def _fits_only_below(self, position: int) -> bool:
-        """Return whether the first note is whole on a line of its own, but not beside the cells."""
+        """Return whether the first note is whole on a separate line, but not beside the cells."""
         notes = self._list_notes(position)
         return bool(notes) and self._notes_width < notes[0].cell_length <= self._width - _INDENT
 
@@ -350,7 +358,8 @@ class OptionTable:
     def _share_lines(self, spare: int) -> dict[int, int]:
         """Give spare lines to the cheapest option first, because a reader asks what it gives up."""
         heights = dict.fromkeys(self._by_cost, 1)
-        for position in self._by_cost:
+        cheapest, *others = self._by_cost
+        for position in (cheapest, *sorted(others, key=self._needs_second_line, reverse=True)):
             heights[position] = min(1 + spare, self._limit_row_height(position, MAX_ROW_HEIGHT))
             spare -= self._measure_row(position, heights[position]) - 1
         return heights

@@ -67,8 +67,8 @@ class TradeOffTable(OptionTable):
                 shown.append(column)
                 room -= column.width + GAP
 
-        add_fitting([good_for])
         add_fitting(scenarios[:1])
+        add_fitting([good_for])
         nodes = self._list_node_columns(room - sum(column.width + GAP for column in total))
         # Other instance types explain a change of price, so they come before the totals.
         add_fitting([column for column in nodes if not column.is_numeric])

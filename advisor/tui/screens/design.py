@@ -16,6 +16,7 @@ from textual.content import Content
 from advisor import decisions
 from advisor.decisions import Step
 from advisor.errors import AdvisorError
+from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.unknown_inputs import qualify_name
 from advisor.report.wording.effects import list_effect_phrases
 from advisor.session import EditedQuestion, Session, compute_effect
@@ -335,6 +336,7 @@ class DesignScreen(WizardScreen[None]):
         keeps_tool = design.provisioner.tool is self.work.opened.provisioner.tool
         about = format_platform_line(design, has_preset_tool=is_preset and keeps_tool)
         name = self.work.origin or qualify_name(design, "(name unknown)")
+        name = name.removesuffix(f"/{DESIGN_FILE}")  # a folder stands for its design
         status = DesignStatus(name, self.work.storage.save_status, self.work.storage.alert, about)
         counts = render_problem_counts(self._decide.overview.problems)
         # The Problems view counts again after an edit, so its last figure does not flicker.
@@ -400,9 +402,15 @@ class DesignScreen(WizardScreen[None]):
             self._can_resize = offer is not None
             self.refresh_bindings()
 
-    def action_resize(self) -> None:
+    @in_background()
+    async def action_resize(self) -> None:
         """Resize the nodes for the changed workload."""
-        self.work.accept_resize()
+        try:
+            await self.work.settle_folder()
+        except AdvisorError as problem:
+            self.notify(describe_rejection(problem), severity="warning", markup=False)
+        else:
+            self.work.accept_resize()
 
     @in_background()
     async def action_fit_budget(self) -> None:

@@ -15,7 +15,7 @@ from advisor.report.wording.totals import format_exclusions
 from advisor.scenarios import ScenarioId
 from advisor.tui.messages import PartChosen
 from advisor.tui.picture.targets import TARGET, highlight_target
-from advisor.tui.theme import CURSOR_LINE, ERROR
+from advisor.tui.theme import CURSOR_LINE, ERROR, MUTED
 from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
 from advisor.tui.widgets.borders import set_border_subtitle, set_border_title
 
@@ -147,6 +147,9 @@ class PreviewPicture(ArchitecturePicture):
             architecture = mark_zone_failure(architecture, zone, result)
             failure = Content.styled(f" · ✖ {architecture.failure}", ERROR)
             self._titles.append(self._titles[0] + failure)
+        elif exclusions := format_exclusions(self._previewed.bill):
+            note = Content.styled(f" · costs {exclusions}", f"not bold {MUTED}")
+            self._titles.append(self._titles[0] + note)
         self._draw_border()
         subject = _SUBJECTS.get(self._step, "")
         self.show_architecture(
@@ -159,15 +162,8 @@ class PreviewPicture(ArchitecturePicture):
         room = self.size.width - 2
         fitting = [title for title in self._titles if title.cell_length <= room]
         set_border_title(self, fitting[-1] if fitting else self._titles[0])
-        set_border_subtitle(self, self._render_note(room))
-
-    def _render_note(self, room: int) -> Content:
-        """Name the question of the part under the pointer, or else what the costs leave out."""
-        if found := self._locate_question(self._hovered):
-            return Content(f"Click to open {found[1]}")
-        exclusions = format_exclusions(self._previewed.bill)
-        note = Content(f"Costs {exclusions}" if exclusions else "")
-        return note if note.cell_length <= room else Content()
+        found = self._locate_question(self._hovered)
+        set_border_subtitle(self, Content(f"Click to open {found[1]}" if found else ""))
 
     def _locate_question(self, key: str) -> tuple[QuestionLocation, str] | None:
         if not key:
@@ -184,7 +180,7 @@ class PreviewPicture(ArchitecturePicture):
             self.redraw()
 
     def on_resize(self) -> None:
-        """Show the title and the note that fit."""
+        """Show the title that fits."""
         self._draw_border()
 
     def on_mouse_move(self, event: events.MouseMove) -> None:
