@@ -177,7 +177,7 @@ async def test_an_edit_behind_the_dialog_asks_again_and_the_commands_stay(prepar
         await wait_for_screen(pilot, lambda text: "⏎ Write" in text)
         Path("shop.yaml").write_text(ONE_AZ.replace("maxSize: 6", "maxSize: 7"))
         await pilot.press("enter")
-        assert "max: 7 in the files, 9 here" in await wait_for_screen(
+        assert "(web): 7 nodes in the files, 9 nodes here" in await wait_for_screen(
             pilot, lambda text: "Both you" in text
         )
         await pilot.press("k")

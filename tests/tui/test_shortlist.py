@@ -8,7 +8,7 @@ import pytest
 
 from advisor import presets
 from advisor.actions.export.addon_checklist import build_addon_checklist
-from advisor.actions.export.tool_choice import ToolOption, describe_target
+from advisor.actions.export.tool_choice import ToolOption, assess_target, describe_target
 from advisor.actions.new_design import suggest_designs
 from advisor.actions.own_answers import omit_answered_savings
 from advisor.actions.problems import Problem, ProblemKind, iter_problem_lists

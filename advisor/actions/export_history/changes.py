@@ -73,7 +73,7 @@ class FieldChange(NamedTuple):
             return entries
         if _PRESENT in (self.old, self.new) and self.path.endswith("]"):
             return "removed" if self.old == _PRESENT else "added"
-        old, new = _label_value(self.path, self.old), _label_value(self.path, self.new)
+        old, new = label_value(self.path, self.old), label_value(self.path, self.new)
         return "changed" if old == new else f"{old} -> {new}"
 
 
@@ -298,7 +298,8 @@ def _list_field_changes(before: Design, after: Design) -> Iterator[FieldChange]:
             yield change
 
 
-def _label_value(path: str, value: Any) -> str:
+def label_value(path: str, value: Any) -> str:
+    """Return a plain value of the field at ``path`` in the words of its question."""
     decision = decisions.find_decision_by_path(path)
     if value is None:
         options = decision.options if decision else ()

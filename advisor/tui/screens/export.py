@@ -100,6 +100,11 @@ class ExportView(RowPage):
     .-tall #export.-with-form.-at-form ExportForm { display: block; }
     .-tall #export.-at-form .page-about { height: 100%; }
     .-tall #export.-at-form .page-results, .-tall #export.-at-form .page-source { display: none; }
+    /* A narrow pane would cut the lines of the picture. */
+    .-narrow #export .page-results, .-slim #export .page-results { display: none; }
+    .-narrow #export.-explaining .page-about, .-slim #export.-explaining .page-about {
+        height: 100%;
+    }
     .-enlarged #export.-with-form.-reading ExportForm { display: none; }
     """
     BINDINGS: ClassVar[list[BindingType]] = [
@@ -316,6 +321,7 @@ class ExportView(RowPage):
             self.explain(field.title, Content(field.about))
             self.remove_class("-reading")
         is_browsing = row is not None and row.id not in (_WRITE, _FINISH)
+        self.set_class(not self.has_class("-reading"), "-explaining")
         self.set_class(self._has_form, "-with-form")
         self.set_class(self._has_form and not is_browsing, "-at-form")
 
@@ -437,7 +443,7 @@ class ExportView(RowPage):
         return PageRow(
             _WRITE,
             Content.styled(f"→ {label}", "bold" if export.can_write else f"bold {ERROR}"),
-            title=export.title,
+            title="Write the changes" if export.is_edit else export.title,
             about=rows.join_lines(*lines),
             action=action,
             source=(lambda: diff) if diff else None,

@@ -8,15 +8,15 @@ from typing import TYPE_CHECKING, Any
 
 from advisor.actions.editing.rollout_script import build_rollout_script
 from advisor.actions.editing.write_back import ConflictingEditsError, WriteBack
+from advisor.actions.export_history.changes import label_value
 from advisor.actions.opened.cluster import FilesChangedError
 from advisor.actions.opened.pending_edits import overlaps
+from advisor.decisions.field_titles import name_setting
 from advisor.errors import AdvisorError
 from advisor.formats.editing.concurrent_edits import list_changed_values
 from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT
 from advisor.formats.steps.summary import needs_script, summarize_steps
-from advisor.model.text import printable
 from advisor.report.changes.write_back import list_write_warnings
-from advisor.report.wording.repairs import value_text
 from advisor.tui.diffs import name_input
 from advisor.tui.screens.dialogs import CANCEL, Ask, AskLine, DialogChoice, show_error_dialog
 from advisor.tui.screens.export_preview import build_export_preview
@@ -156,7 +156,8 @@ async def _plan_write(app: App[Any], work: OpenDesign, source: DesignSource) -> 
             if (cluster := work.cluster) is None or not (paths := cluster.conflicts):
                 raise
             values = "\n".join(
-                f"{printable(path, 200)}: {value_text(old)} in the files, {value_text(new)} here"
+                f"{name_setting(path)}: {label_value(path, old)} in the files, "
+                f"{label_value(path, new)} here"
                 for path, old, new in list_changed_values(cluster.reading.design, work.design)
                 if overlaps(path, paths)
             )
