@@ -147,6 +147,7 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
         if target != app.work.design.provisioner.tool:
             await user.move_to(f"tool-{target}")
             await user.press("enter")
+            await user.press("w", then="Cluster name")
         page = await user.wait_for_export()
         announced = int(re.search(r"Fill in (\d) placeholders", page)[1])
 

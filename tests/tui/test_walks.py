@@ -186,7 +186,9 @@ async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_pat
         await user.type("g5.xlarge")
         await user.press("down " * 6, then="Pods select these nodes")
         await user.enter("workload=gpu", then="1 x g5.xlarge")
-        await user.run("view('export')", then="Fill in 4 placeholders")
+        await user.run("view('export')", then="⏎ Keep it")
+        screen = await user.press("w", then="Fill in 4 placeholders before")
+        assert "→ Write" in screen, "a form that was out of view is shown before it is written"
         await user.enter_name_and_folder(
             "prod-eks", tmp_path / "out", then="CIDRs that may connect"
         )

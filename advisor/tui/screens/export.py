@@ -720,11 +720,12 @@ class ExportView(RowPage):
     # --- writing ---------------------------------------------------------------------------------
 
     def _submit_form(self) -> bool:
-        """Take the form's values, with the name that it shows. Return False if one is invalid."""
+        """Take the form's values. Return False if one is invalid, or if they were out of view."""
         if not self._has_form:
             return True
+        was_in_view = self.form.display
         self._select_first_row()
-        if not self.form.apply_fields():
+        if not (was_in_view and self.form.apply_fields()):
             return False
         self._work.is_name_confirmed = True
         return True
