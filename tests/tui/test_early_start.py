@@ -375,12 +375,12 @@ async def test_leaving_the_questions_keeps_their_answers(app):
         await user.press("escape", then="Start from a preset")
         await pilot.resize_terminal(120, 40)
         await user.press("enter", then="─ Architecture", without="Searching")
-        await user.press("enter enter", then="●  Design")
+        await user.press("enter enter", then="● not saved")
         assert (app.work.design.name, app.work.design.workload.pods) == ("shop", 60)
         app.work.session.mark_saved()
         await user.press("escape o", then="Answer a few questions")
         await user.press("enter", then="★ Recommended", without="Searching")
-        await user.press("enter enter", then="●  Design")
+        await user.press("enter enter", then="● not saved")
         assert (app.work.design.name, app.work.design.workload.pods) == ("shop", 60)
 
 

@@ -42,6 +42,7 @@ STATES = {
     "problems": ("2016-true-ha", ("2",)),
     "bill": ("ha-kops", ("3", "down")),
     "export": ("ha-kops", ("4",)),
+    "compare": ("ha-kops", ("c", "enter", "down")),
 }
 COLOR_SYSTEMS = {
     "truecolor": ColorSystem.TRUECOLOR,
