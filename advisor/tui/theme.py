@@ -173,6 +173,8 @@ def _use_pure_grays(theme: Theme) -> Theme:
         "primary-muted": cursor,
         "secondary-muted": panel,
         "focused-field": "#80808060",
+        "input-selection-background": muted,
+        "input-selection-foreground": background,
         "added-line": "transparent",
         "removed-line": "transparent",
     }

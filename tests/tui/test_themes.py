@@ -41,7 +41,7 @@ STATES = {
     "steps": ("2016-true-ha", ("left", "down")),
     "problems": ("2016-true-ha", ("2",)),
     "bill": ("ha-kops", ("3", "down")),
-    "export": ("ha-kops", ("4",)),
+    "export": ("ha-kops", ("4", "tab")),
     "compare": ("ha-kops", ("c", "enter", "down")),
 }
 COLOR_SYSTEMS = {
@@ -78,6 +78,7 @@ async def test_text_stands_out(wizard: Callable[..., AdvisorApp], state: str) ->
         await wait_until_idle(pilot)
         await pilot.press(*keys)
         await wait_until_idle(pilot)
+        assert bool(app.screen.query("DataTable")) == (state == "compare")
         for system in COLOR_SYSTEMS:
             for theme in list_themes(system)[:3]:  # with 16 colors, the fourth equals the first
                 name = f"{theme.name}-{system}"
