@@ -130,3 +130,16 @@ MONITORING: Final = FormNeed(
 QUESTIONS: Final = (ENVIRONMENT, PODS, BUDGET, REGION, NETWORK)
 OPTIONAL: Final = (RUNS, COMPLIANCE, AWS_OPERATES_NODES, STEADY_DEMAND, MONITORING)
 """These stand below the questions, and Enter skips them. Every other need is a setting."""
+_SELF_MANAGED_ROW: Final = Row(
+    _OPERATIONS_ROW.label,
+    "Tick Steady load if demand has no peaks. Tick Monitoring to collect metrics and logs.",
+)
+OPTIONAL_WITHOUT_EKS: Final = (
+    RUNS,
+    COMPLIANCE,
+    *(
+        need._replace(form=need.form._replace(row=_SELF_MANAGED_ROW))
+        for need in (STEADY_DEMAND, MONITORING)
+    ),
+)
+"""For a tool that cannot create an EKS cluster, and so has no Auto Mode."""

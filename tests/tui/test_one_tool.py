@@ -90,6 +90,9 @@ async def test_a_design_of_another_tool_is_settled_when_it_opens(app, key, tool)
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
         await user.wait_for("New design for kops")
+        first_screen = await user.wait_for("★", without="Searching")
+        assert "Steady load" in first_screen
+        assert "AWS operates nodes" not in first_screen
         await user.press("escape", then="Choose a design to export for kops")
         app.post_message(StartChosen(StartItem(StartItemKind.PRESET, "eks-standard", "")))
         await user.wait_for("control plane would have to be self-managed")

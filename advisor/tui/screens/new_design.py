@@ -62,11 +62,14 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
         """``tool`` is the initial answer to that question."""
         super().__init__()
         self._tool, self._heading = tool, "New design"
+        offers_eks = True
         if tool:
+            from advisor.decisions.conditions import SELF_MANAGED_ONLY_TOOLS
             from advisor.decisions.offers import name_tool
 
             self._heading = f"New design for {name_tool(tool)}"
-        self._form = RequirementsForm()
+            offers_eks = tool not in SELF_MANAGED_ONLY_TOOLS
+        self._form = RequirementsForm(offers_eks=offers_eks)
         self._assumptions = Static()
         self._results: Recommendations | None = None
         self._search_context: SearchContext | None = None

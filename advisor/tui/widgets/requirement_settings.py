@@ -42,7 +42,7 @@ def convert_to_answers(fields: Mapping[str, Any]) -> NewDesignAnswers:
             numbers = tuple(values.pop(part.name) for part in need.parts)
             needs[need.name] = None if set(numbers) == {None} else numbers
         else:
-            needs[need.name] = values.pop(need.name)
+            needs[need.name] = values.pop(need.name, need.default)
     values["vpc_id"], values["vpc_cidr"] = values["vpc_id"]
     return NewDesignAnswers(needs, **values)
 

@@ -68,14 +68,15 @@ class RequirementsForm(Vertical):
     class Completed(Message):
         """The user moved on from the last question."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, offers_eks: bool = True) -> None:
         super().__init__(classes="pane")
         self.border_title = "What do you need?"
         self._regions: Mapping[str, str] = {}
         self._questions = build_rows(first_needs.QUESTIONS)
         for row in self._questions[1:]:
             row.add_class("form-next-question")
-        self._optional = build_rows(first_needs.OPTIONAL)
+        optional = first_needs.OPTIONAL if offers_eks else first_needs.OPTIONAL_WITHOUT_EKS
+        self._optional = build_rows(optional)
         self._optional[0].add_class("form-first-optional")
         self._settings: list[FormRow] = []
         self._note = Static(classes="form-note")
