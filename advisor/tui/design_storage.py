@@ -225,10 +225,12 @@ class DesignStorage:
         self._next_steps = self._work.design, tuple(steps)
 
     def describe_written_folder(self) -> tuple[str, ...]:
-        """Return the folder and its next steps, unless the design has changed since the write."""
+        """Return the folder and its next steps; nothing if none was written for the target."""
         (target, folder), (design, steps) = self._written_folder, self._next_steps
-        if (target, design) != (self._work.export_target, self._work.design):
+        if target != self._work.export_target:
             return ()
+        if design != self._work.design:
+            return (f"The export in {folder} lacks the edits that you made after writing it.",)
         return f"The export is in {folder}.", *steps
 
     def note_folder_export(self, folder: Path, design_data: bytes | None) -> None:

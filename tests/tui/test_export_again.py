@@ -93,3 +93,6 @@ async def test_after_a_folder_only_a_pipe_gets_the_main_file(wizard, tmp_path, m
         monkeypatch.setattr(WizardContext, "exports_to_terminal", is_terminal)
         assert (app.run_to_end().design is None) == is_terminal
     assert capsys.readouterr().err.endswith("-kops/apply.sh --create\n")
+    app.work.session.replace(paths.replace(app.work.design, {"title": "Shop"}), "Title")
+    assert app.run_to_end().design is None
+    assert "lacks the edits" in capsys.readouterr().err
