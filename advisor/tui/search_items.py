@@ -160,9 +160,11 @@ def _index_other_rules(
     for rule in sorted(rules, key=lambda each: each.id not in findings.passed):
         if rule.id not in listed:
             passed = rule.id in findings.passed
-            note = f"{'passed' if passed else 'does not apply'} · {rule.id}"
+            note = f"{'not found' if passed else 'does not apply'} · {rule.id}"
             item = SearchItem(
-                section="Passed checks" if passed else "Rules that do not apply",
+                section="Problems that this design does not have"
+                if passed
+                else "Rules that do not apply",
                 draw=partial(_draw_row, rule.title, note),
                 path=rule.decision,
                 detail=rule.why,

@@ -41,7 +41,6 @@ _EXPORT_SYMBOLS: Final = {
     "☐": "A step that the files leave to you",
     "≈": "A setting that the tool can only approximate",
     ONE_WAY: "An answer that a running cluster cannot change",
-    "≠": "An answer that is not the recommended one",
     RECOMMENDED: "The recommendation",
     f"{CHOSEN} {OPEN}": "The chosen tool, and the others",
     f"{TICKED} {UNTICKED}": "An add-on that is installed, or left out",
