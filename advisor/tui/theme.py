@@ -264,8 +264,3 @@ def render_finding_counts(findings: Iterable[Finding]) -> Content:
         if number:
             parts.append(Content.styled(f"{glyph}{number}", style))
     return Content(" ").join(parts)
-
-
-def render_key_hints(keys: Iterable[tuple[str, str]]) -> Content:
-    """Render keys with what they do, for the border of a pane."""
-    return Content(" · ").join(Content.assemble((key, KEY), f" {text}") for key, text in keys)
