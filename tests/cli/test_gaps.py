@@ -166,7 +166,8 @@ def test_no_automatic_fix_is_promised_for_a_node_pool_file(text):
 
 
 @pytest.mark.slow
-def test_a_comparison_shows_no_placeholder_for_an_unread_value(text):
+def test_a_comparison_shows_no_placeholder_for_an_unread_value(text, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "120")
     invalid = EKSCTL.replace("desiredCapacity: 10", 'desiredCapacity: "10"')
     output = text("compare", write("invalid.yaml", invalid), write("valid.yaml", EKSCTL))
     assert "Desired node count unknown 10 nodes" in output

@@ -26,7 +26,7 @@ def list_goal_scenarios(evaluations: Sequence[Evaluation]) -> list[ScenarioId]:
 
 
 def build_goal_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
-    """Return a row for an AZ outage, and for each requirement that any design has."""
+    """Return the rows for failures, the budget, and other goals that not all designs meet."""
     scenarios = list_goal_scenarios(evaluations)
     rows = [_build_failure_row(evaluations, scenario) for scenario in scenarios]
     goals = [{goal.id: goal for goal in list_requirements(each)} for each in evaluations]
@@ -36,6 +36,8 @@ def build_goal_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
             continue
         found = [own.get(goal_id) for own in goals]
         cells = tuple(map(_describe_goal, found, evaluations))
+        if set(cells) == {_VERDICTS[True]}:
+            continue
         rows.append(TableRow(title, cells, tuple(goal.detail if goal else "" for goal in found)))
     return rows
 
