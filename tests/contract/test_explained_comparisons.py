@@ -137,4 +137,4 @@ def strip_tags(markup):
 
 def simplify(cells):
     """Remove the marks, the bars and the spacing, in which the views differ."""
-    return [re.sub(r"[\s✓▲✖⊘!█#]|\(irreversible\)", "", cell) for cell in cells]
+    return [re.sub(r"[\s✓▲✖⊘!█━#]|\(irreversible\)", "", cell) for cell in cells]

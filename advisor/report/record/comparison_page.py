@@ -16,6 +16,7 @@ from advisor.report.summary.comparison_table import TRANSITIONS, ComparisonTable
 
 _MAX_NODE_GROUPS: Final = 5
 _MAX_DIAGRAMS_IN_ROW: Final = 3
+_MAX_COLUMNS_ON_PHONE: Final = 3
 
 _STYLE: Final = """
 :root { --good: #17692f; --warning: #8a5a00; --bad: #b3261e; }
@@ -28,6 +29,7 @@ h1 { font-size: 1.4rem; }
 .warning { color: var(--warning); }
 .bad { color: var(--bad); }
 .scroll { overflow-x: auto; }
+.on-phone { display: none; }
 .compared { table-layout: fixed; min-width: calc(5rem + var(--designs) * 5.75rem); }
 .compared th, .compared td { padding-left: .5rem; }
 .compared tr > :first-child { width: 19%; padding-left: 0; position: sticky; left: 0;
@@ -46,6 +48,7 @@ details { border-top: 1px solid var(--line); padding: .5rem 0; }
 summary { cursor: pointer; font-weight: 600; }
 @media screen and (max-width: 40rem) {
   h1 { font-size: 1.15rem; }
+  .on-phone { display: inline; }
   .compared { font-size: .8rem; }
   .compared tr { display: table-row; }
   .compared thead th:nth-child(n), .compared td { display: table-cell; font-size: inherit;
@@ -77,12 +80,14 @@ def render_comparison_page(table: ComparisonTable, warnings: Sequence[str] = ())
     evaluations, count = table.comparison.evaluations, len(table.names)
     gaps = table.gaps
     notes = (*table.sentences.values(), *table.notes, *dict.fromkeys((*warnings, *gaps)))
-    as_of = evaluations[0].today.isoformat()
+    about = f"A comparison of {count} designs, evaluated as of {evaluations[0].today}."
+    if count > _MAX_COLUMNS_ON_PHONE:
+        about += ' <span class="on-phone">Scroll the table sideways to see them all.</span>'
     diagrams = list(map(_render_diagram, evaluations))
     body = [
         f'<main style="--columns: {min(count, _MAX_DIAGRAMS_IN_ROW)}">',
         f"<h1>{escape_html(table.headline)}</h1>",
-        f'<p class="about">A comparison of {count} designs, evaluated as of {as_of}.</p>',
+        f'<p class="about">{about}</p>',
         *_render_rows(table, table.main_rows),
         *render_block(ListBlock(notes)),
         *_render_side_by_side(table.titles, diagrams),

@@ -37,7 +37,7 @@ class CompareScreen(WizardScreen[None]):
 
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("escape", "app.pop_screen", "Back", key_display="Esc", id="compare.back"),
-        Binding("enter,o", "open", "Open", priority=True, id="compare.open"),
+        Binding("o", "open", "Open", id="compare.open"),
         Binding("w", "write", "Write page", id="compare.write"),
         Binding("m", "more", "All rows", id="compare.more"),
         Binding("space", "pictures", "Architecture", id="compare.pictures"),
@@ -87,7 +87,8 @@ class CompareScreen(WizardScreen[None]):
                 Content(sentence).stylize("bold", start, start + len(name)),
                 id=f"sentence-{position}",
             )
-        for warning in dict.fromkeys(text for each in self._designs for text in each.warnings):
+        warnings = [text for design in self._designs for text in design.warnings]
+        for warning in dict.fromkeys((*warnings, *self._table.gaps)):
             yield Static(Content.styled(warning, WARNING))
         notes = self._table.notes
         if any(row.irreversible for row in self._table.main_rows):
@@ -148,6 +149,15 @@ class CompareScreen(WizardScreen[None]):
         if action == "pictures":
             return self.has_class("-high") and not self._grid.shows_all
         return action != "open" or self._designs[self._grid.design].reference is not None
+
+    @property
+    def enter_label(self) -> str:
+        """The footer's text for Enter, which the table receives."""
+        return "Open" if self.check_action("open", ()) else ""
+
+    def on_data_table_cell_selected(self) -> None:
+        """Open the design on Enter, or on a second click."""
+        self.action_open()
 
     def action_open(self) -> None:
         """Open the design under the cursor. In the open design, go to the question of the row."""

@@ -122,6 +122,6 @@ def _render_label(row: TableRow) -> Content:
 
 def _render_cells(row: TableRow, width: int) -> list[Content]:
     if row.is_total:
-        bars = draw_bars(row, width, "█")
+        bars = draw_bars(row, width, "━")
         return [Content.assemble((text, "bold"), (bar, "$primary")) for text, bar in bars]
     return [Content.styled(mark_outcome(cell), _COLORS.get(cell.style, "")) for cell in row.cells]
