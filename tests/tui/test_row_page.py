@@ -46,7 +46,7 @@ async def test_a_long_prose_preview_has_a_hint_until_its_end(wizard):
         page = app.screen.query_one("#bill")
         page.query_one(".page-about").styles.height = 9
         page.show_rows(Content("Rows"), [row], app.work.evaluation)
-        assert "PgDn more" in await wait_until_idle(pilot)
+        assert "↓ more" in await wait_until_idle(pilot)
         await pilot.press(*["pagedown"] * 4)
         screen = await wait_until_idle(pilot)
-        assert ("The last step." in screen, "PgDn more" in screen) == (True, False)
+        assert ("The last step." in screen, "↓ more" in screen) == (True, False)

@@ -177,7 +177,9 @@ class _Layout:
         if _Detail.SOFTWARE in details and self._picture.software:
             lines.append(self._draw_software())
         for row in (row for row in rows if not row.is_zonal):
-            text = Content.styled(f" {row.part.region or row.part.detail}", FAINT)
+            detail = row.part.region or row.part.detail
+            whole = join_whole_names(detail.split(", "), self._middle_width - 1)
+            text = Content.styled(f" {whole or detail}", FAINT)
             lines.append(self._draw_line(row, text))
         if _Detail.MARGINS in details:
             lines.append(Content())

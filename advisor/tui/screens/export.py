@@ -168,7 +168,10 @@ class ExportView(RowPage):
     @property
     def action_labels(self) -> dict[str, str]:
         """The footer's words for the actions whose description no longer fits."""
-        return {"write": "Write again"} if self._review.outcome else {}
+        labels = {"write": "Write again"} if self._review.outcome else {}
+        if self._about.has_more:
+            labels["read(1)"] = "More"
+        return labels
 
     def show(self, evaluation: Evaluation | None = None) -> None:
         """Draw the open design at once, and its files and comparisons as they arrive."""

@@ -73,7 +73,7 @@ class SourceView(ScrollView, can_focus=True):
     def _draw_hint(self) -> None:
         """Prose can end at a paragraph, and then looks complete."""
         has_more = self._language == "text" and self.scroll_y < self.max_scroll_y
-        set_border_subtitle(self, Content("PgDn more" if has_more else ""))
+        set_border_subtitle(self, Content("↓ more" if has_more else ""))
 
     def render_line(self, y: int) -> Strip:
         """Render one visible line."""
