@@ -10,7 +10,8 @@ when: >-
       || (has(design.etcd.backup.restore_drill_days)
           ? design.etcd.backup.restore_drill_days > 90
           : !("control_plane.managed" in design.origin.derived
-              || "control_plane.managed" in design.origin.given)))
+              || "control_plane.managed" in design.origin.given)
+            || (design.origin.exists && design.etcd.backup.restore_drill_days > 90)))
 message: >-
   The etcd backup bucket is {design.etcd.backup.bucket_versioned || plan.etcd_bucket_replicated ?
   "versioned" : "not versioned"}, and
@@ -19,8 +20,8 @@ message: >-
 why: >-
   Without versioning, one bad sync can empty the bucket. An untested restore takes hours the first
   time, while the API is down. This rule expects a restore test at least every 90 days. A
-  recommended design cannot know when its cluster was created, so it is checked only once you
-  record a test.
+  recommended design needs none until its cluster exists. It cannot know when that was created, so
+  the rule is then not evaluated until you record a test.
 remedy: >-
   Keep the backups in a versioned bucket, with a copy in another account, and restore into a
   temporary cluster every quarter. Then set `etcd.backup.bucket_versioned: true`, and set

@@ -49,6 +49,8 @@ def test_a_restore_test_is_expected_only_once_one_was_recorded(tool):
     assert paths.get(design, DRILL) is None
     assert "ETCD-005" not in list_rules(design)
     assert "ETCD-005" not in list_rules(design, {"origin.exists": True})  # as in a fresh export
+    findings = get_context().evaluate(paths.replace(design, {"origin.exists": True})).findings
+    assert "ETCD-005" in [finding.rule for finding in findings.not_evaluated]
     # Replication needs versioning, so only a bucket that is not copied can lack it.
     unversioned = {"etcd.backup.bucket_versioned": False, "regions.mode": "single"}
     for changes in ({DRILL: 91}, unversioned):
