@@ -28,6 +28,7 @@ from advisor.recommend.ordering import (
     find_runner_up,
 )
 from advisor.recommend.reasons import describe_advantage, describe_cost, explain_choice
+from advisor.recommend.requirements import BUDGET, REGULATED
 from advisor.scenarios import Outcome, ScenarioId
 
 _REQUIREMENTS: Final = {
@@ -86,6 +87,13 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
     rivals = [candidate for candidate in candidates if candidate is not winner]
     rival, test = find_runner_up(winner, rivals)
     if test is None:
+        if compliant := _find_compliant_among_tied(winner, rivals):
+            summary = "it meets the regulated baseline, and no other design is better."
+            position = candidates.index(compliant)
+            reason = f"{compliant.name} meets the regulated baseline, unlike an equivalent design."
+            return Verdict(
+                position, reason, Criterion.REQUIREMENTS, summary=summary, baseline=position
+            )
         reason = _describe_tie(winner, rival)
         if len(candidates) > 2:
             reason += " No other design is better."
@@ -102,6 +110,15 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
     return Verdict(position, reason, test.criterion, summary=summary, baseline=position)
 
 
+def _find_compliant_among_tied(best: Candidate, rivals: Sequence[Candidate]) -> Candidate | None:
+    """The ordering sees a missed control only through its finding, which can be mere advice."""
+    tied = [best, *(each for each in rivals if find_runner_up(best, [each])[1] is None)]
+    compliant = [
+        each for each in tied if any(g.id == REGULATED and g.met for g in each.requirements)
+    ]
+    return find_best(compliant) if 0 < len(compliant) < len(tied) else None
+
+
 def _summarize_win(winner: Candidate, rivals: Sequence[Candidate]) -> str:
     """Say what sets the winner apart from all rivals. Price is a reason only where it is known."""
     fitting = [each for each in rivals if not (each.missed_goals or each.exceeds_budget)]
@@ -110,7 +127,7 @@ def _summarize_win(winner: Candidate, rivals: Sequence[Candidate]) -> str:
             return describe_advantage(winner, *find_runner_up(winner, fitting))
         return f"no design {_name_all_goals([winner, *rivals])}, and it comes closest"
     if not fitting:
-        return f"the only design that {_name_deciding_goal(rivals)}"
+        return f"the only design that {_name_deciding_goal(winner, rivals)}"
     not_costlier = [each for each in fitting if not _is_cheaper(winner, each)]
     if not_costlier:
         rival, test = find_runner_up(winner, not_costlier)
@@ -118,7 +135,7 @@ def _summarize_win(winner: Candidate, rivals: Sequence[Candidate]) -> str:
             return "an AZ outage takes a third of its nodes instead of half"
         return describe_advantage(winner, rival, test)
     if cheaper := [each for each in rivals if not _is_cheaper(winner, each)]:
-        return f"the cheapest design that {_name_deciding_goal(cheaper)}"
+        return f"the cheapest design that {_name_deciding_goal(winner, cheaper)}"
     return "the cheapest design, and no other meets the requirements better"
 
 
@@ -128,13 +145,18 @@ def _is_cheaper(one: Candidate, other: Candidate) -> bool:
     return (compute_cost_change(other.evaluation, one.evaluation).shown_usd or 0) < 0
 
 
-def _name_deciding_goal(losers: Sequence[Candidate]) -> str:
-    """Name the one goal that all of ``losers`` miss, if there is one."""
+def _name_deciding_goal(winner: Candidate, losers: Sequence[Candidate]) -> str:
+    """Name the one goal that all of ``losers`` miss, and claim only what ``winner`` meets."""
     if all(_loses_zone(each) for each in losers):
         return "survives an AZ outage"
+    open_goals = [goal for goal in winner.requirements if not goal.met]
     if all(each.exceeds_budget for each in losers):
-        return "stays within the budget"
-    return _name_all_goals(losers)
+        is_known = all(goal.id != BUDGET for goal in open_goals)
+        return "stays within the budget" if is_known else "is not known to exceed the budget"
+    if not open_goals:
+        return _name_all_goals(losers)
+    titles = " and ".join(f"the {goal.title.lower()}" for goal in open_goals)
+    return f"{_name_all_goals(losers)} apart from {titles}"
 
 
 def _name_all_goals(losers: Sequence[Candidate]) -> str:

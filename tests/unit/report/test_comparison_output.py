@@ -16,6 +16,9 @@ from advisor.compare import (
     split_compared_costs,
 )
 from advisor.model import paths
+from advisor.recommend.ordering import Candidate
+from advisor.recommend.requirements import REGULATED, Requirement
+from advisor.recommend.verdict import _name_deciding_goal, choose_design
 from advisor.report.comparison import comparison_data
 from advisor.report.document import Paragraph
 from advisor.report.layout.screen import Cell, Screen, Style
@@ -30,6 +33,7 @@ from advisor.store.designs import DesignStore
 from advisor.update_behavior import UpdateBehavior
 from tests.support.snapshots import TextSnapshot
 from tests.support.tables import named_cases
+from tests.unit.recommend.start_answers import derive
 from tests.unit.report.test_comparison_explanation import (
     EKS,
     EXTERNAL_ETCD,
@@ -241,6 +245,44 @@ def test_only_equal_designs_are_called_the_same():
 )
 def test_the_verdict_is_one_line(designs, headline):
     assert build_table(*designs).headline == headline
+
+
+def test_the_regulated_baseline_decides_between_otherwise_equal_designs():
+    compliant = derive("kops", 30, {"goals.compliance": ["pci"]}).design
+    lacking = paths.replace(compliant, {"network.flow_logs": False})
+    evaluations = [get_context().evaluate(design) for design in (lacking, compliant)]
+    assert choose_design(evaluations, "ab").winner == 1
+    assert choose_design([evaluations[1]] * 2, "ab").winner is None
+    assert choose_design([evaluations[0]] * 2, "ab").winner is None
+
+
+@named_cases(
+    "own, rivals, expected",
+    {
+        "all are met": ({"budget": True}, [{"node": False}], "meets all requirements"),
+        "the baseline is missed": (
+            {REGULATED: False},
+            [{"node": False}],
+            "meets all requirements apart from the regulated baseline",
+        ),
+        "within the budget": ({"budget": True}, [{"budget": False}], "stays within the budget"),
+        "an unknown total": (
+            {"budget": None},
+            [{"budget": False}],
+            "is not known to exceed the budget",
+        ),
+    },
+)
+def test_the_verdict_claims_only_what_the_winner_meets(own, rivals, expected):
+    def build_candidate(goals):
+        titles = {REGULATED: "Regulated baseline"}
+        candidate = Candidate("a", build({}))
+        vars(candidate)["requirements"] = tuple(
+            Requirement(goal, titles.get(goal, goal), met, "") for goal, met in goals.items()
+        )
+        return candidate
+
+    assert _name_deciding_goal(build_candidate(own), [*map(build_candidate, rivals)]) == expected
 
 
 def test_after_a_tie_the_differences_count_from_one_of_the_best():
