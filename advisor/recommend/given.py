@@ -55,6 +55,7 @@ FIXED_BY_DEPLOYMENT: Final = (
     "network.custom_networking",
     TOOL,
 )
+_CONTROL_PLANE_TYPES: Final = ("control_plane.instance_type", "etcd.instance_type")
 
 
 class Holder(Enum):
@@ -146,6 +147,8 @@ def map_holders(design: Design, fields: Collection[str]) -> dict[str, Holder]:
         holders["mesh.install"] = holders["mesh.kind"]
     if cluster_exists(design):
         holders |= dict.fromkeys((*FIXED_BY_DEPLOYMENT, NODE_GROUPS), Holder.CLUSTER)
+        if not design.control_plane.managed:  # CP-005 offers a larger type
+            holders |= dict.fromkeys(_CONTROL_PLANE_TYPES, Holder.CLUSTER)
         if design.goals.needs_monitoring and design.observability.metrics != TEAM:
             holders["observability.metrics"] = Holder.CLUSTER  # another would lose the history
     # Cluster Autoscaler can be added to an imported cluster without replacing a node.
