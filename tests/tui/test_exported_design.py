@@ -4,6 +4,7 @@ import shutil
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -19,12 +20,15 @@ from advisor.model import paths
 from advisor.model.document import read_design, write_design
 from advisor.model.folder_design import convert_to_folder_design
 from advisor.recommend.answers import get_question
+from advisor.session import Session
 from advisor.store.recovery import RecoveryStore
 from advisor.tui.app import AdvisorApp
 from advisor.tui.open_design import OpenDesign
+from advisor.tui.screens.export_writing import suggest_output
 from advisor.tui.start_items import StartItemKind, choose_start_item, list_start_items
 from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
+from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.test_derived_content import derive
 from tools.wizard_screen import wait_for_screen, wait_until_idle
 
@@ -125,6 +129,21 @@ def test_a_copy_is_behind_an_export_of_unsaved_changes_until_it_is_saved(design,
 def test_a_folder_without_the_cluster_is_not_linked(damage, design, saved, store):
     damage()
     assert find_linked_folder(saved, design, store) is None
+
+
+@pytest.mark.parametrize(("target", "expected"), [("kops", "out/"), ("capa", "shop-capa/")])
+def test_a_reopened_design_is_exported_to_its_folder_again(saved, prepare, target, expected):
+    opening = prepare("shop")
+    work = OpenDesign.from_source(AdvisorApp(opening), opening, opening.source)
+    export = SimpleNamespace(target=target, is_single_file=False)
+    assert suggest_output(work, export) == expected
+
+
+def test_a_created_cluster_keeps_its_control_plane_type_and_is_told_of_a_larger(design):
+    created = Session(convert_to_folder_design(design), get_context().evaluate)
+    created.answer(PODS, 600)
+    assert created.design.control_plane.instance_type == design.control_plane.instance_type
+    assert "CP-005" in [finding.rule for finding in created.evaluation.findings.fired]
 
 
 def test_the_start_screen_lists_the_cluster_once_and_folds_its_copy(design, saved, store):

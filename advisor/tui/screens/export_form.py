@@ -98,6 +98,7 @@ class ExportForm(Vertical):
         self._work = work
         self._grid, self._status_line = Grid(), Static(classes="form-status")
         self._export: Export | None = None
+        self._suggested_output = ""
         self._examples: dict[str, str] = {}
         """Why each value must be replaced, by path."""
         self._filled: set[str] = set()
@@ -112,9 +113,7 @@ class ExportForm(Vertical):
     @property
     def output(self) -> str:
         """The folder or the file to write."""
-        if self._typed_output or self._export is None:
-            return self._typed_output
-        return suggest_output(self._work, self._export)
+        return self._typed_output or self._suggested_output
 
     @property
     def focused_field(self) -> ExportField | None:
@@ -124,6 +123,7 @@ class ExportForm(Vertical):
     def show(self, export: Export | None, placeholders: Sequence[Placeholder]) -> None:
         """List the fields for ``export``. One that was filled in here stays, for corrections."""
         self._export = export
+        self._suggested_output = suggest_output(self._work, export) if export else ""
         self._examples = {each.path: each.reason for each in placeholders if each.fits_a_line}
         earlier = {field.key: field for field in self.fields}
         self.fields = [

@@ -98,6 +98,9 @@ def suggest_output(work: OpenDesign, export: Export) -> str:
     """Return the design's folder, or else a new path. The slash tells a folder from a file."""
     if folder := work.storage.export_folder:
         return f"{folder}/"
+    linked = work.storage.find_folder()
+    if linked is not None and linked.design.provisioner.tool == export.target:
+        return f"{linked.file.path.parent}/"
     name = f"{work.design.name}-{export.target}"
     return name + _get_suffix(export) if export.is_single_file else f"{name}/"
 
