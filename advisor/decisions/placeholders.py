@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from ipaddress import ip_network
 from typing import Final
 
 from advisor.model.design import Design
@@ -10,6 +11,16 @@ EXAMPLE_HOSTED_ZONE: Final = "example.com"
 _EXAMPLE_BUCKET: Final = "example-com"
 """The part of a bucket name that rule STO-016 reports."""
 EXAMPLE_DISCOVERY_STORE: Final = f"s3://{_EXAMPLE_BUCKET}-oidc"
+_DOCUMENTATION_CIDRS: Final = ("192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24", "2001:db8::/32")
+
+
+def is_example_cidr(cidr: str) -> bool:
+    """Return whether a CIDR lies in one that is reserved for documentation."""
+    network = ip_network(cidr)
+    return any(
+        network.prefixlen >= example.prefixlen and network[0] in example
+        for example in map(ip_network, _DOCUMENTATION_CIDRS)
+    )
 
 
 def is_example_bucket(location: str | None) -> bool:

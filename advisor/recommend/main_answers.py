@@ -12,6 +12,7 @@ from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions import Decision
 from advisor.decisions.conditions import has_private_nodes
+from advisor.decisions.placeholders import is_example_cidr
 from advisor.decisions.route import ROUTE, is_on_route
 from advisor.model.api_access import has_public_api
 from advisor.model.assumed_fields import Certainty, combine_knowledge, is_stand_in, knowledge
@@ -164,7 +165,9 @@ def _describe_allowlist(design: Design) -> _Statement:
         return _Statement(qualify_answer(design, path, "any IP"))
     if len(cidrs) > _MAX_LISTED_CIDRS:
         return _Statement(f"{len(cidrs)} CIDRs")
-    return _state("api-ranges", design)
+    listed = _state("api-ranges", design)
+    is_example = any(is_example_cidr(cidr) for cidr in cidrs)
+    return listed._replace(text=f"{listed.text} (example)") if is_example else listed
 
 
 def _describe_egress(design: Design, _: Catalog) -> Iterator[_Statement]:

@@ -139,7 +139,7 @@ def list_answer_rows(
         own_marks, questions = marks_by_section[section], open_sections[section]
         if answer := by_screen.get(section.screen):
             head = AnswerRow(section, answer.title, answer.text, _select_mark(own_marks))
-            rows += _unfold_main_answer(head, questions, own_marks, opened.current)
+            rows += _unfold_main_answer(section, head, questions, own_marks, opened.current)
         elif questions:
             rows.append(AnswerRow(section, _title_section(section, by_screen)))
             rows += (_build_nested_row(section, q, own_marks, opened.current) for q in questions)
@@ -162,18 +162,18 @@ def _group_by_section(pairs: Iterable[tuple[Section, _T]]) -> defaultdict[Sectio
 
 
 def _unfold_main_answer(
+    section: Section,
     head: AnswerRow,
     questions: Sequence[WizardQuestion],
     marks: Sequence[MarkedQuestion],
     current: WizardQuestion | None,
 ) -> list[AnswerRow]:
     """The main answer stands for the first question of its screen."""
-    keys = [question.key for question in questions]
-    if current is None or head.section is None or current.key not in keys:
+    if current is None or current.key not in (question.key for question in questions):
         return [head]
     first, *others = questions
     head = head._replace(key=first.key, is_current=first.key == current.key)
-    return [head, *(_build_nested_row(head.section, each, marks, current) for each in others)]
+    return [head, *(_build_nested_row(section, each, marks, current) for each in others)]
 
 
 def _build_nested_row(

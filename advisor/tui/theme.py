@@ -11,7 +11,7 @@ from textual.content import Content
 from textual.theme import Theme
 
 if TYPE_CHECKING:
-    from advisor.rules import Finding, Severity
+    from advisor.rules import Finding
 
 DARK: Final = Theme(
     name="k8s-advisor",
@@ -247,12 +247,6 @@ SEVERITY_SYMBOLS: Final = {
     "advice": ("◆", "$text-accent"),
 }
 """The symbol and style for each ``Severity``, whose module is too slow for the first paint."""
-
-
-def render_severity_symbol(severity: Severity) -> Content:
-    """Render the colored symbol for a severity."""
-    glyph, style = SEVERITY_SYMBOLS[severity]
-    return Content.styled(glyph, style)
 
 
 def render_finding_counts(findings: Iterable[Finding]) -> Content:

@@ -14,8 +14,8 @@ from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.formats.steps.step import Phase, Procedure
 from advisor.formats.steps.summary import list_notice_texts, list_numbered_steps, summarize_steps
+from advisor.model.assumed_fields import is_stand_in, mark_assumed
 from advisor.model.design import Design
-from advisor.model.unknown_inputs import qualify_answer
 
 NEW_CLUSTER_HEADING: Final = Heading("New cluster needed")
 CREATE_HEADING: Final = Heading("Create the cluster")
@@ -51,7 +51,9 @@ def _describe_cluster(design: Design | None) -> Iterator[str]:
     # Karpenter's instance types follow the prices, and a price refresh must not change the folder.
     for answer in list_main_answers(design, bundled()):
         yield Detail(f"{answer.title}: {answer.text}")
-    version = qualify_answer(design, "kubernetes.version", design.kubernetes.version)
+    version = design.kubernetes.version
+    if is_stand_in(design, "kubernetes.version"):  # the files have it all the same
+        version = mark_assumed(version)
     yield Detail(f"Kubernetes: {version}")
 
 

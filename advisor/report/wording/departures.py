@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from decimal import Decimal
-
 from advisor.model.dollars import format_dollar_change
 from advisor.recommend import Departure
 
@@ -16,16 +14,7 @@ def title_departure(departure: Departure) -> str:
 
 def describe_departure_cost(departure: Departure) -> str:
     """Say what following the recommendation would do to the cost, as in ``+$188/month``."""
-    return _describe_change(departure.change_usd)
-
-
-def describe_extra_cost(departure: Departure) -> str:
-    """Say how much more the current answer costs than the recommended one."""
     usd = departure.change_usd
-    return _describe_change(None if usd is None else -usd)
-
-
-def _describe_change(usd: Decimal | None) -> str:
     if usd is None:
         return "cost unknown"
     if not round(usd):

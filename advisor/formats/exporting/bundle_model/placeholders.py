@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from ipaddress import ip_network
 from typing import Final
 
 from advisor.addons.cluster import ANSWER_FIELDS
 from advisor.addons.resolution import PLACEHOLDER
+from advisor.decisions.placeholders import is_example_cidr
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import has_dns_zone
 from advisor.formats.exporting.private_api import lacks_client_cidr
@@ -18,7 +18,6 @@ from advisor.model.vocabulary import Scheme
 
 UNSET_PREFIX: Final = "YOUR-"
 
-_DOCUMENTATION_CIDRS: Final = ("192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24", "2001:db8::/32")
 _ANSWERS: Final = {
     "DOMAIN": "the domain of your applications",
     "GIT_URL": "the Git repository to deploy from",
@@ -80,12 +79,4 @@ def _list_example_cidrs(design: Design) -> list[str]:
     plane = design.control_plane
     if not plane.endpoint.public or not (plane.managed or plane.api_scheme == Scheme.PUBLIC):
         return []
-    examples = [ip_network(each) for each in _DOCUMENTATION_CIDRS]
-    return [
-        cidr
-        for cidr in plane.endpoint.public_cidrs
-        if any(
-            ip_network(cidr).prefixlen >= example.prefixlen and ip_network(cidr)[0] in example
-            for example in examples
-        )
-    ]
+    return [cidr for cidr in plane.endpoint.public_cidrs if is_example_cidr(cidr)]
