@@ -146,7 +146,7 @@ async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsave
         await wait_for_screen(pilot, lambda text: "Write this change" in text)
         await pilot.press("a")
         text = await wait_for_screen(
-            pilot, lambda text: "Written:" in text and "cannot hold" in text
+            pilot, lambda text: "Written:" in text and "not writable" in text
         )
         assert "● not writable to files" in text
 
@@ -159,7 +159,7 @@ async def test_a_fix_that_eksctl_never_applies_is_an_instruction(prepare):
         assert app.work.is_saved
         await pilot.press("enter", "p", "1")  # the nodes can be spread, but the NAT gateway stays
         assert app.work.design.network.nat.mode == "single"
-        assert re.search(r"Network +!1", await wait_until_idle(pilot))
+        assert re.search(r"Egress +! Single NAT gateway", await wait_until_idle(pilot))
         await pilot.press("2")
         await wait_until_idle(pilot)
         await pilot.press("enter", "e", "w")

@@ -53,7 +53,7 @@ async def test_each_row_does_what_it_offers(prepare):
         text = await wait_until_idle(pilot)
         rows = app.screen.views.problems.list.rows
         problems = sum(row.symbol[0] in "✖!▲◆" for row in rows)
-        shown = sum(line[4] in "✖!▲◆" for line in text.splitlines()[5:9])
+        shown = sum(line[4] in "✖!▲◆" for line in text.splitlines()[3:9])
         assert f"↓ {problems - shown} problems" in text
 
         text = await select_rule(pilot, "SEC-003")
@@ -99,9 +99,8 @@ async def test_a_fix_with_a_condition_asks_first_and_is_then_written(prepare):
         await wait_until_idle(pilot)
         assert app.work.is_saved
         await pilot.press("enter", "enter")
-        assert "pending changes" in await wait_for_screen(
-            pilot, lambda text: "pending changes" in text
-        )
+        await wait_for_screen(pilot, lambda text: "●  Design" in text)
+        assert app.work.storage.alert == "pending changes"
 
         app.work.apply({"security.secrets_encryption": True}, "Not in the file")
         await pilot.press("w")

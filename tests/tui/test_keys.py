@@ -147,7 +147,7 @@ async def test_the_wizard_tells_what_it_left_out(wizard: Callable[..., AdvisorAp
 NEED_A_CONTEXT = {
     *("Back", "Design", "Increase value", "Decrease value", "Leave the input"),
     *("Take ★", "Search the list", "Resize nodes", "Read an existing VPC"),
-    "Fit the budget again",
+    *("Fit the budget again", "Leave the form"),
 }
 
 

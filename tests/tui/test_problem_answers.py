@@ -35,12 +35,15 @@ async def test_the_problems_of_a_file_agree_with_their_fixes_and_questions(tmp_p
     (tmp_path / "orders.yaml").write_text(ONE_AZ)
     context = api.Context.create(at=TODAY, home=tmp_path / "home")
     app = AdvisorApp(prepare_wizard(context, str(tmp_path / "orders.yaml"), InputOptions()))
+    notes = []
+    app.notify = lambda text, **_: notes.append(text)
     async with app.run_test(size=(80, 24)) as pilot:
         await wait_until_idle(pilot)
         await pilot.press("p")  # the cluster is for production
         assert "Unknown: set" in await open_problems(pilot, "AZ-004")
         await pilot.press("enter")
-        assert "AZ down: down ->" in await wait_until_idle(pilot)
+        await wait_until_idle(pilot)
+        assert any("AZ down: down ->" in text for text in notes)
         await open_problems(pilot, "SEC-007")
         await pilot.press("enter")
         dialog = await wait_until_idle(pilot)

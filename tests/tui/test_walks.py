@@ -159,7 +159,7 @@ async def test_five_external_etcd_members_in_cloudformation_compared_with_kops(
         await user.enter_backup_bucket_and_git_url()
         written = await user.write_export(tmp_path / "out")
         await user.press("s c", then="Compare prod-ext with")
-        await user.enter("prod-kops", then="Choose prod-kops.")
+        await user.enter("prod-kops", then="Choose prod-kops:")
     assert "clusterName: prod-ext" in written
     assert "AWS::AutoScaling::AutoScalingGroup" in written
     assert "AWS::EKS::Cluster" not in written
@@ -264,7 +264,7 @@ async def test_an_invalid_edit_changes_nothing(start, editor):
     editor("mesh: {verison: '1.28'}")
     async with start("ha-kops") as user:
         assert "verison" in await user.run("edit", then="The edited design is invalid.")
-        await user.press("d", then="Requirements and workload")
+        await user.press("d", then="Must the cluster survive an AZ outage?")
         assert user.design == presets.load("ha-kops")
 
 

@@ -54,6 +54,7 @@ _AT_ONCE_SECONDS: Final = 0.001
 """A minimal delay that lets the triggering key finish processing first."""
 _DEBOUNCE_SECONDS: Final = 0.03
 _BURST_SECONDS: Final = 0.1
+_EFFECT_SECONDS: Final = 4
 _DESCRIPTIVE_FIELDS: Final = ("name", "title", "story", "sources")
 """Fields that saving changes, which has no effect to report."""
 _PROBLEMS: Final = "problems"
@@ -239,8 +240,10 @@ class DesignScreen(WizardScreen[None]):
         if self.work.cluster or self.look.view == _EXPORT:
             minor, major = major, minor
         rarely = ("design.quit", "design.home", "design.scenarios", minor, "question.previous")
-        sometimes = ("design.duplicate", "design.compare", "question.fail_zone", major)
-        return (*rarely, *sometimes, "design.undo", "design.find", "design.steps")
+        sometimes = ("design.duplicate", "design.compare", "question.fail_zone")
+        usual = ("design.undo", "design.find")
+        often = (*usual, major) if self.work.cluster else (major, *usual)
+        return (*rarely, *sometimes, *often, "design.steps")
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Return True to enable an action, False to hide it or None to show it disabled."""
@@ -315,6 +318,8 @@ class DesignScreen(WizardScreen[None]):
         texts = {field: getattr(self.shown.design, field) for field in _DESCRIPTIVE_FIELDS}
         if before.design.model_copy(update=texts) != self.shown.design:
             self.look.change = tuple(list_effect_phrases(compute_effect(before, self.shown)))
+            if self._problems and self.look.change:  # a narrow header has no room for them
+                self.notify(" · ".join(self.look.change), timeout=_EFFECT_SECONDS, markup=False)
         self._draw()
         self._offer_resize()
 

@@ -36,7 +36,8 @@ if TYPE_CHECKING:
 _HELP_HINT: Final = Content.styled("  more in Help", MUTED)
 _PAGE: Final = 8
 _BORDER_MARGIN: Final = 2
-_PANE_LINES_PER_EFFECT_LINE: Final = 8
+_LINES_BEFORE_EFFECTS: Final = 7
+_PANE_LINES_PER_EFFECT_LINE: Final = 3
 _SINGLE_CHOICE: Final = (QuestionKind.ONE, QuestionKind.LIST, QuestionKind.POOLS)
 _ACTIONS_OF_SOME_QUESTIONS: Final[Mapping[str, Callable[..., bool]]] = {
     "group": lambda question, action: action in question.group_actions,
@@ -202,7 +203,7 @@ class QuestionPane(Vertical, can_focus=True):
             self._draw()
 
     def _draw_effects(self) -> None:
-        height = max(1, self._max_lines // _PANE_LINES_PER_EFFECT_LINE)
+        height = max(1, (self._max_lines - _LINES_BEFORE_EFFECTS) // _PANE_LINES_PER_EFFECT_LINE)
         lines = fit_whole_phrases(
             self.effect_phrases, max(20, self.size.width) - len(_HELP_HINT), height
         )
