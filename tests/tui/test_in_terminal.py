@@ -50,7 +50,7 @@ def test_a_kill_loses_at_most_the_last_second(private_home: Path, tmp_path: Path
     with terminal.terminal((*WIZARD, "dev"), tmp_path) as shown:
         shown.shows("Architecture")
         shown.press("Up", "Enter")
-        shown.shows("not saved")
+        shown.shows("✖ AZ outage")
         time.sleep(1)
         shown.kill()
     with terminal.terminal(WIZARD, tmp_path) as shown:

@@ -56,6 +56,8 @@ async def test_the_problems_of_a_file_agree_with_their_fixes_and_questions(tmp_p
         assert "▸ ○ Enabled" in question
         await open_problems(pilot, "CP-009")
         await pilot.press("enter")
+        assert "Which CIDRs may reach the API?" in await wait_until_idle(pilot)
+        await pilot.press("shift+tab")
         assert "Enabled (open to any IP)" in await wait_until_idle(pilot)
 
 

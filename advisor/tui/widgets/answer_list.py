@@ -32,6 +32,8 @@ MARK_SYMBOLS: Final[Mapping[AnswerMark, tuple[str, str]]] = {
 }
 _TITLE_WIDTH: Final = len(f"{CURSOR} ") + max(len(screen.title) for screen in ROUTE) + 1
 ANSWERS_OPEN: Final = "-answers-open"
+_MAX_WIDTH: Final = 60
+"""In a wider list, an answer is too far from its title."""
 _MAX_ANSWER_LINES: Final = 4
 _CACHED_LINES: Final = 256
 _NESTING: Final = "  "
@@ -82,7 +84,7 @@ class AnswerList(OptionList):
             self.highlighted = next((at for at, row in enumerate(rows) if row.is_current), None)
 
     def _draw(self) -> None:
-        width = self.size.width - self.styles.scrollbar_size_vertical
+        width = min(_MAX_WIDTH, self.size.width - self.styles.scrollbar_size_vertical)
         if width <= 0 or not self.display or self._drawn == (self.rows, width):
             return
         self._drawn = self.rows, width
@@ -97,13 +99,13 @@ class AnswerList(OptionList):
 
     def render_line(self, y: int) -> Strip:
         """Reuse a line that is unchanged. Textual renders all again after each new question."""
-        (rows, width), number = self._drawn, y + self.scroll_offset.y
+        rows, number = self._drawn[0], y + self.scroll_offset.y
         if self.mouse_hover or number >= len(self._places):
             return super().render_line(y)
         position, line = self._places[number]
         if position == self.highlighted:  # its style depends on the focus
             return super().render_line(y)
-        key = (rows[position], position, line, width, self.app.theme)
+        key = (rows[position], position, line, self.size.width, self.app.theme)
         if (strip := self._strips.get(key)) is None:
             strip = self._strips[key] = super().render_line(y)
         return strip
