@@ -175,7 +175,7 @@ def test_the_verdict_on_cluster_files_names_the_workload_before_goals_that_they_
 def test_the_verdict_names_the_requirement_that_differs():
     stricter = evaluate("ha-kops", {"goals.rpo_minutes": 15})
     verdict = choose_design([stricter, evaluate("eks-standard")])
-    assert "recovery point objectives (goals.rpo_minutes: 15 vs 60)" in verdict.reason
+    assert "recovery point objectives (15 vs 60)" in verdict.reason
 
 
 @pytest.mark.parametrize(
