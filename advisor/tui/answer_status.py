@@ -34,8 +34,10 @@ def add_answer_status(question: WizardQuestion, session: Session) -> WizardQuest
     decision, design = question.decision, session.design
     if question.key == "endpoint-public":
         question = _label_open_endpoint(question, session)
-    if decision is None or question.assumed:
+    if decision is None:
         return question
+    if question.assumed:
+        return replace(question, status=AnswerStatus.ASSUMED)
     question = fill_in_empty_answer(question, design, session.catalog)
     status = _find_open_status(decision.id, session) or _find_status(
         decision, question.pool, session

@@ -57,6 +57,7 @@ class AnswerStatus(StrEnum):
     TEAM_DEFAULT = "team's defaults"
     EXAMPLE = "example, enter yours"
     MISSING = "enter yours"
+    ASSUMED = "assumed until you answer"
 
 
 class QuestionChoice(NamedTuple):

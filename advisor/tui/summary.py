@@ -320,7 +320,7 @@ def _render_scenarios(evaluation: Evaluation, width: int, room: int) -> Iterator
         column = max(outcome.cell_length, min(widest, width - name.cell_length - 1))
         rows.append(_wrap_row(name, outcome.truncate(column, pad=True), width))
     rows = _take_whole_rows(rows, room)
-    hidden = Content.styled(f"{count - len(rows)} more (a)" if len(rows) < count else "", FAINT)
+    hidden = Content.styled(f"{count - len(rows)} more" if len(rows) < count else "", FAINT)
     yield align_right(Content.styled("What happens if", "bold"), hidden, width)
     yield from chain.from_iterable(rows)
 

@@ -200,6 +200,13 @@ def test_the_border_says_where_an_answer_comes_from(judge):
     assert render_answer_status(answered, 25).plain == "your answer"
 
 
+def test_the_border_says_that_a_typed_answer_is_only_assumed(judge):
+    design = paths.replace(KOPS, {"origin": {"tool": "kops", "assumed": {"workload.pods": 100}}})
+    question = build_question(decisions.find_decision_by_id("pods"), design, bundled(), None, None)
+    status = render_answer_status(add_answer_status(question, Session(design, judge)), 70)
+    assert status.plain == "Size in pods · assumed until you answer"
+
+
 def test_node_groups_are_checked_for_a_departure_once_they_are_changed(judge):
     session = Session(KOPS, judge)
 

@@ -61,7 +61,7 @@ async def test_every_screen_has_a_button_and_a_short_list_of_keys(tmp_path, size
             text = await check_frame(pilot)
             if size == (200, 55):
                 assert "What happens if" in text
-                assert "more (a)" not in text, text
+                assert not re.search(r"What happens if +\d+ more", text), text
 
 
 @pytest.mark.slow

@@ -13,6 +13,7 @@ _STATUS_STYLES: Final = {
     AnswerStatus.GIVEN: "$foreground",
     AnswerStatus.EXAMPLE: WARNING,
     AnswerStatus.MISSING: WARNING,
+    AnswerStatus.ASSUMED: WARNING,
 }
 
 

@@ -35,10 +35,8 @@ class RolesLayout:
     def draw(self, state: DecisionState) -> list[TableLine]:
         """Draw the pane for the cursor in ``state``."""
         if not self._roles:
-            offer = Content.assemble(
-                ("Optional. Press ", MUTED),
-                ("Space", KEY),
-                (" to add a role that people or pipelines log in with.", MUTED),
+            offer = Content.styled(
+                "Optional. Add the roles that people or pipelines log in with.", MUTED
             )
             return [TableLine(line) for line in (*self._lead, *wrap_text(offer, self._width, 2))]
         heading, *rows = self._render_rows()
