@@ -123,6 +123,16 @@ async def test_a_tab_key_works_after_a_question_that_find_opened(wizard, title, 
 
 
 @pytest.mark.slow
+async def test_left_leads_to_the_answers_until_the_user_edits(answer_pods):
+    async with answer_pods() as user:
+        await user.press("left")
+        assert user.app.focused.id == "answers"
+        await user.press("enter left 1 enter")
+        await user.read()
+        assert user.design.workload.cpu_requests_vcpus == 148
+
+
+@pytest.mark.slow
 async def test_enter_keeps_the_answer_and_goes_on(answer_pods):
     async with answer_pods() as user:
         before = user.design

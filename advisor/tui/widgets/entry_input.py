@@ -86,6 +86,10 @@ class EntryInput(Input):
         character = "/" if key == "slash" else character  # Textual 8 passes None for this key
         return not self._is_command(character) and super().check_consume_key(key, character)
 
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        """Left leads to the list of answers, until the user starts to answer."""
+        return not (action == "cursor_left" and self.is_offered)
+
     def on_mount(self) -> None:
         """Keep the footer to the keys that are still commands."""
         self.watch(self, "selection", self._update_footer, init=False)
