@@ -469,3 +469,9 @@ def test_only_a_file_that_changed_since_it_was_read_has_edits_of_others(tmp_path
     write(tmp_path, {MAX: 20})
     place = DesignPlace(file, digest=compute_digest(file.read_bytes() + added))
     assert plan(tmp_path, BASE, place=place).undone == undone
+
+
+def test_only_a_readme_that_changes_alone_needs_no_notice():
+    assert notice(regenerated=("README.md",)) is None
+    assert notice(regenerated=("README.md", "apply.sh")) is not None
+    assert notice(regenerated=("README.md",), effects=REPLACED) is not None

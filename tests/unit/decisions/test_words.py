@@ -4,11 +4,12 @@ import pytest
 
 from advisor import presets
 from advisor.catalog import bundled
-from advisor.decisions import Input, answer_hints, list_offered_options
+from advisor.decisions import Input, Option, answer_hints, list_offered_options
 from advisor.decisions.question_names import find_question, list_question_names, list_questions
 from advisor.decisions.route import ROUTE
 from advisor.decisions.synonyms import QUESTION_SYNONYMS, VALUE_SYNONYMS, list_value_synonyms
 from advisor.decisions.typed_values import (
+    _list_full_names,
     find_option,
     format_answer,
     normalize_value,
@@ -128,6 +129,7 @@ def test_a_value_is_normalized_without_a_design(text, value):
         ("os", "linux", "pool-os"),
         ("karpenter", "true", "autoscaler"),
         ("eks", "", "control-plane"),
+        ("admin access cidrs", "", "api-ranges"),
         ("cidr", "10.1.0.0/16", "vpc-range"),
     ],
 )
@@ -183,3 +185,9 @@ def test_a_rejected_value_names_the_question_that_takes_it(name, text, other):
 def test_a_question_that_does_not_apply_names_the_answer_that_raises_it(name, design, answer):
     hint = answer_hints.suggest_prerequisite(find_question(name), design, None)
     assert hint == f"Also answer {answer}."
+
+
+@pytest.mark.parametrize("text", ["Own nodes", "Own nodes (switches to kops)"])
+def test_an_option_that_switches_the_tool_is_named_with_or_without_that_remark(text):
+    option = Option("dedicated", "Own nodes", switches_to="kops")
+    assert text in _list_full_names(find_question("etcd-topology"), option)

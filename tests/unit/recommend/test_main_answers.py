@@ -122,3 +122,15 @@ def test_a_field_that_only_one_design_states_is_left_to_the_other_differences():
     rows = {row.title: row for row in compare_main_answers(designs, bundled())}
     assert [title for title, row in rows.items() if row.differs] == ["VPC"]
     assert (rows["VPC"].paths, rows["CNI"].paths) == ((), ("network.cni",))
+
+
+@pytest.mark.parametrize(
+    ("cidr", "is_example"),
+    [
+        *((cidr, True) for cidr in ("192.0.2.0/24", "198.51.100.7/32", "2001:db8:1::/48")),
+        *((cidr, False) for cidr in ("198.51.100.0/23", "52.28.10.0/24")),
+    ],
+)
+def test_a_documentation_cidr_is_called_an_example(cidr, is_example):
+    text = read(load("ha-kops", {ALLOWLIST: [cidr]}))["API access"]
+    assert text.endswith("(example)") == is_example

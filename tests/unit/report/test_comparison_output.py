@@ -24,9 +24,10 @@ from advisor.report.document import Paragraph
 from advisor.report.layout.screen import Cell, Screen, Style
 from advisor.report.record.comparison_page import render_comparison_page
 from advisor.report.record.comparison_section import build_comparison
-from advisor.report.summary.comparison import summarize_comparison
-from advisor.report.summary.comparison_costs import build_cost_rows
-from advisor.report.summary.comparison_explanation import serialize_explanation
+from advisor.report.summary.comparison import _describe_transition_risks, summarize_comparison
+from advisor.report.summary.comparison_costs import build_caveat_rows, build_cost_rows
+from advisor.report.summary.comparison_explanation import serialize_explanation, summarize_design
+from advisor.report.summary.comparison_problems import build_transition_rows
 from advisor.report.summary.comparison_rows import TableRow, draw_bars
 from advisor.report.summary.comparison_table import SAME_DECISIONS, ComparisonTable
 from advisor.store.designs import DesignStore
@@ -367,3 +368,30 @@ def test_an_import_without_node_groups_has_unknown_answers_only_about_them():
     maximum, nat = map(decisions.find_decision_by_path, ("nodes.pools[].max", "network.nat.mode"))
     assert [format_decision_value(maximum, each) for each in (unread, design)] == ["unknown", ""]
     assert format_decision_value(nat, unread) == "One NAT gateway per AZ"
+
+
+def test_the_risks_of_changing_a_running_cluster_are_named_once_for_all_designs():
+    skipping = {"kubernetes.version": "1.36"}
+    evaluations = [build({"kubernetes.version": "1.34"}), build(skipping), build(skipping)]
+    table = ComparisonTable(compare(evaluations, get_context().rules), "abc")
+    (sentence,) = _describe_transition_risks(table)
+    assert sentence.startswith("Risks of changing a running cluster from a to b or c: ")
+    rows = build_transition_rows(table.comparison)
+    assert {(row.cells[0].text, len(row.cells)) for row in rows} == {("running", 3)}
+
+
+def test_only_exclusions_that_differ_get_a_row():
+    left_to_team = build({"observability.metrics": "team"})
+    (row,) = build_caveat_rows([build({}), left_to_team])
+    assert (row.label, row.cells[1].text) == ("excluding", "monitoring")
+    assert build_caveat_rows([left_to_team, left_to_team]) == []
+
+
+def test_a_design_that_costs_more_and_fails_more_says_both():
+    sentence = summarize_design(build(nodes(12) | ONE_NAT), "b", build({}), "a")
+    assert sentence.endswith("%), and its workloads are down when an AZ is down.")
+
+
+def test_a_third_az_is_the_reason_against_a_cheaper_design_with_two():
+    headline = build_table(nodes(21), nodes(20) | TWO_AZS).headline
+    assert headline == "Choose a: an AZ outage takes a third of its nodes instead of half."
