@@ -340,8 +340,9 @@ class DesignScreen(WizardScreen[None]):
         is_preset = self.work.made_from == "preset"
         keeps_tool = design.provisioner.tool is self.work.opened.provisioner.tool
         about = format_platform_line(design, has_preset_tool=is_preset and keeps_tool)
-        name = self.work.origin or qualify_name(design, "(name unknown)")
-        name = name.removesuffix(f"/{DESIGN_FILE}")  # a folder stands for its design
+        name = self.work.origin
+        if not name or Path(name).name == DESIGN_FILE:  # every exported folder has that file
+            name = qualify_name(design, "(name unknown)")
         status = DesignStatus(name, self.work.storage.save_status, self.work.storage.alert, about)
         counts = render_problem_counts(self._decide.overview.problems)
         # The Problems view counts again after an edit, so its last figure does not flicker.
