@@ -392,6 +392,10 @@ def test_a_design_that_costs_more_and_fails_more_says_both():
     assert sentence.endswith("%), and its workloads are down when an AZ is down.")
 
 
+@pytest.mark.slow
 def test_a_third_az_is_the_reason_against_a_cheaper_design_with_two():
-    headline = build_table(nodes(21), nodes(20) | TWO_AZS).headline
-    assert headline == "Choose a: an AZ outage takes a third of its nodes instead of half."
+    design = derive("eksctl", 30).design
+    three = paths.replace(design, nodes(21))
+    two = paths.replace(design, nodes(20) | {"placement.zones": design.placement.zones[:2]})
+    verdict = choose_design([get_context().evaluate(each) for each in (three, two)], "ab")
+    assert verdict.summary == "an AZ outage takes a third of its nodes instead of half."
