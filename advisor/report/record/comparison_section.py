@@ -28,7 +28,7 @@ def build_comparison(
     table = ComparisonTable(compare(pair, rules), names)
     yield Paragraph(table.headline)
     yield _build_table(Section("Design", table.main_rows), names)
-    yield from map(Paragraph, (*table.reasons, *table.notes, *gaps))
+    yield from map(Paragraph, (*table.sentences.values(), *table.reasons, *table.notes, *gaps))
     yield from (_build_table(section, names) for section in table.sections)
 
 

@@ -56,18 +56,27 @@ class ExplanationText(NamedTuple):
 
 
 def describe_explanations(
-    evaluations: Sequence[Evaluation], names: Sequence[str], verdict: Verdict
+    evaluations: Sequence[Evaluation],
+    names: Sequence[str],
+    verdict: Verdict,
+    *,
+    has_amount: bool = False,
 ) -> list[ExplanationText]:
-    """Say for each design after the first why its cost differs, and what the cheaper one risks."""
+    """Say for each design after the first why its cost differs, and what the cheaper one risks.
+
+    With ``has_amount``, the reader has already seen each difference in cost.
+    """
     names = [printable(name, MAX_VALUE_LENGTH) for name in names]
     # The verdict on two designs ends with their difference in cost.
-    has_amount = verdict.winner is not None and len(names) == 2
+    is_in_verdict = verdict.winner is not None and len(names) == 2
     texts = []
     for each in explain_differences(evaluations):
         first, name = names[0], names[each.position]
-        if has_amount and each.usd and each.parts:
+        if (has_amount or is_in_verdict) and each.usd and each.parts:
             reasons = "The main reasons" if each.parts[1:] else "The main reason"
             lead = f"{reasons} why {name} costs {'more' if each.usd > 0 else 'less'} than {first}:"
+        elif has_amount:
+            lead = f"Where the costs of {name} and {first} differ:"
         else:
             change = describe_cost_change(evaluations[0], evaluations[each.position])
             lead = f"Compared with {first}, {name} {change}."
@@ -127,13 +136,14 @@ def list_reasons(
     evaluations, names = [evaluations[at] for at in order], [names[at] for at in order]
     paragraphs = [] if verdict.winner is None else [printable(verdict.reason, _MAX_REASON_LENGTH)]
     has_baseline_risks = False
-    for text in describe_explanations(evaluations, names, verdict):
+    for text in describe_explanations(evaluations, names, verdict, has_amount=True):
         explanation = text.explanation
         if has_baseline_risks:
             own = {at: risks for at, risks in explanation.risks.items() if at != 0}
             explanation = explanation._replace(risks=own)
         has_baseline_risks |= 0 in explanation.risks
-        paragraphs.append(" ".join((text.lead, *map(str, text.causes))))
+        if text.causes:
+            paragraphs.append(" ".join((text.lead, *map(str, text.causes))))
         if risks := _describe_risks(explanation, evaluations, names):
             paragraphs.append(risks)
     return paragraphs
