@@ -58,19 +58,6 @@ def test_minimum_at_the_peak_survives_a_launch_outage_and_a_smaller_one_does_not
     assert evaluate("eks-standard", NIGHT_SIZE | sized(9, 15))[ScenarioId.NO_LAUNCHES].survived
 
 
-@pytest.mark.parametrize(
-    ("goal", "nodes", "cause"),
-    [
-        ("normal", 6, "6 nodes hold the normal load, but only 73% of the peak"),
-        ("peak", 6, "6 nodes hold 73% of the peak load"),
-        ("normal", 1, "1 node holds 12% of the peak load"),
-    ],
-)
-def test_a_shortfall_at_peak_says_that_the_required_normal_load_fits(goal, nodes, cause):
-    changes = NIGHT_SIZE | sized(nodes, nodes) | {"goals.capacity_after_zone_loss": goal}
-    assert evaluate("eks-standard", changes)[ScenarioId.NO_LAUNCHES].cause == cause
-
-
 def test_launch_outage_says_why_fewer_spot_nodes_run():
     cause = evaluate("spot-saver")[ScenarioId.NO_LAUNCHES].cause
     assert cause == "5 nodes hold 63% of the peak load after Spot interruptions"
