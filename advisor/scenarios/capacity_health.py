@@ -133,8 +133,21 @@ def _describe_shortfall(nodes: int, share: float, load: str, waiting: Sequence[P
             if count == 1
             else f"{count} pods of {owners} find no node"
         )
-    percent = min(99, round(share * 100))
-    return f"{nodes} node{' holds' if nodes == 1 else 's hold'} {percent}% of the {load}"
+    return f"{_name_holders(nodes)} {_format_share(share)} of the {load}"
+
+
+def _name_holders(nodes: int) -> str:
+    return "1 node holds" if nodes == 1 else f"{nodes} nodes hold"
+
+
+def _format_share(share: float) -> str:
+    return f"{min(99, round(share * 100))}%"
+
+
+def _holds_normal_load(cluster: RunningCluster, failure: Failure, counts: Sequence[int]) -> bool:
+    """Whoever asked for the normal load would read a share of the peak alone as a missed goal."""
+    zone_lost = bool(failure.zones)
+    return cluster.workers.compute_served_share(counts, zone_lost=zone_lost, peak=False) >= 1
 
 
 def _compare_with_peak(
@@ -176,7 +189,10 @@ def _compare_with_peak(
         return ServiceHealth(CAPACITY, _report_replacement(cluster, failure, lost), detail)
     nodes = sum(counts[index] for index, loss in enumerate(losses) if not loss.group.is_fargate)
     cause = "the pods at peak need more nodes"
-    if eventually < 1 or stuck:
+    if eventually < 1 and not stuck and _holds_normal_load(cluster, failure, counts):
+        share = _format_share(eventually)
+        cause = f"{_name_holders(nodes)} the normal load, but only {share} of the peak"
+    elif eventually < 1 or stuck:
         cause = _describe_shortfall(nodes, eventually, "peak load", stuck)
     if SPOT not in failure.names and any(loss.reclaimed and loss.lost for loss in losses):
         cause += " after Spot interruptions"

@@ -54,8 +54,22 @@ def test_less_redundancy_is_worse_in_named_scenarios(preset, worse, scenarios):
 
 def test_minimum_at_the_peak_survives_a_launch_outage_and_a_smaller_one_does_not():
     night = evaluate("eks-standard", NIGHT_SIZE)[ScenarioId.NO_LAUNCHES]
-    assert (night.outcome, night.cause) == (DEGRADED, "3 nodes hold 37% of the peak load")
+    assert night.outcome == DEGRADED
+    assert night.cause == "3 nodes hold the normal load, but only 37% of the peak"
     assert evaluate("eks-standard", NIGHT_SIZE | sized(9, 15))[ScenarioId.NO_LAUNCHES].survived
+
+
+@pytest.mark.parametrize(
+    ("goal", "nodes", "cause"),
+    [
+        ("normal", 6, "6 nodes hold the normal load, but only 73% of the peak"),
+        ("peak", 6, "6 nodes hold the normal load, but only 73% of the peak"),
+        ("normal", 1, "1 node holds 12% of the peak load"),
+    ],
+)
+def test_a_shortfall_at_peak_says_whether_the_normal_load_fits(goal, nodes, cause):
+    changes = NIGHT_SIZE | sized(nodes, nodes) | {"goals.capacity_after_zone_loss": goal}
+    assert evaluate("eks-standard", changes)[ScenarioId.NO_LAUNCHES].cause == cause
 
 
 def test_launch_outage_says_why_fewer_spot_nodes_run():
