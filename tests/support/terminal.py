@@ -25,7 +25,9 @@ class Terminal:
     def tmux(self, *arguments: str) -> str:
         """What a command of tmux prints."""
         command = [str(PROGRAM), "-S", str(self._socket), "-f", os.devnull, *arguments]
-        return subprocess.run(command, check=True, capture_output=True, text=True).stdout
+        # readline sets COLUMNS and LINES behind os.environ, and they would override the pane's size.
+        done = subprocess.run(command, check=True, capture_output=True, text=True, env=os.environ)
+        return done.stdout
 
     def press(self, *keys: str) -> None:
         """Keys by their names in tmux: ``Enter``, ``C-c``, or a character."""
@@ -42,6 +44,14 @@ class Terminal:
     def kill(self) -> None:
         """End the program without a word, as the system does when memory runs out."""
         os.kill(int(self.tmux("display-message", "-p", "#{pane_pid}")), signal.SIGKILL)
+
+
+def wait_for_file(folder: Path, pattern: str) -> None:
+    """Return once a program has written a file that matches ``pattern`` below ``folder``."""
+    end = time.monotonic() + _SECONDS
+    while not any(folder.rglob(pattern)):
+        assert time.monotonic() < end, f"{pattern} was not written in {folder}"
+        time.sleep(0.05)
 
 
 @contextmanager

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import sys
-import time
 from pathlib import Path
 
 import pytest
@@ -46,12 +45,12 @@ def test_an_invalid_option_ends_the_first_screen_with_its_message(
 
 
 @pytest.mark.slow
-def test_a_kill_loses_at_most_the_last_second(private_home: Path, tmp_path: Path) -> None:
+def test_an_answer_is_offered_again_after_a_kill(private_home: Path, tmp_path: Path) -> None:
     with terminal.terminal((*WIZARD, "dev"), tmp_path) as shown:
         shown.shows("Architecture")
         shown.press("Up", "Enter")
-        shown.shows("✖ AZ outage")
-        time.sleep(1)
+        shown.shows("not saved")
+        terminal.wait_for_file(private_home, "recovery/*.json")
         shown.kill()
     with terminal.terminal(WIZARD, tmp_path) as shown:
         assert "dev" in shown.shows("nsaved")
