@@ -18,6 +18,16 @@ def list_questions() -> tuple[Decision, ...]:
     return (*questions[:position], ZONE_COUNT, *questions[position:])
 
 
+def get_question(question_id: str) -> Decision:
+    """Return the question with an ID that the code names. Raises ``KeyError`` for any other."""
+    return _index_questions_by_id()[question_id]
+
+
+@cache
+def _index_questions_by_id() -> dict[str, Decision]:
+    return {question.id: question for question in list_questions()}
+
+
 def find_question(name: str, design: Design | None = None) -> Decision | None:
     """Return the question with this name. An ID or a field path wins over any other name.
 

@@ -31,6 +31,8 @@ class RouteScreen(NamedTuple):
 
 
 COMPANY_SCREEN: Final = "Access"
+POOLS: Final = "pools"
+"""Stands for the Nodes screen, which shows all node groups and is no single question."""
 
 ROUTE: Final = (
     RouteScreen("Goals", ("survive-zone-loss", "budget")),
@@ -56,7 +58,7 @@ ROUTE: Final = (
     RouteScreen("Load balancer", ("load-balancer",)),
     RouteScreen("Ingress", ("ingress",)),
     RouteScreen("Autoscaler", ("autoscaler",)),
-    RouteScreen("Nodes", ("pools",)),  # no decision: the wizard shows all node groups here
+    RouteScreen("Nodes", (POOLS,)),
     RouteScreen(
         COMPANY_SCREEN,
         ("roles", "authentication", "oidc-issuer", "oidc-client", "oidc-username-claim",

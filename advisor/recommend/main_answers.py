@@ -10,14 +10,15 @@ from typing import Final, NamedTuple
 
 from advisor import decisions
 from advisor.catalog import Catalog
-from advisor.decisions import Decision
 from advisor.decisions.conditions import has_private_nodes
 from advisor.decisions.placeholders import is_example_cidr
-from advisor.decisions.route import ROUTE, is_on_route
+from advisor.decisions.question_names import get_question
+from advisor.decisions.route import POOLS, ROUTE, is_on_route
 from advisor.model.api_access import has_public_api
 from advisor.model.assumed_fields import Certainty, combine_knowledge, is_stand_in, knowledge
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.design import Design
+from advisor.model.dollars import format_whole_dollars
 from advisor.model.node_zones import count_node_zones
 from advisor.model.text import printable
 from advisor.model.unknown_inputs import qualify_answer
@@ -26,8 +27,6 @@ from advisor.plan.provisioning import vpc_exists
 from advisor.recommend.cost_change import is_sized_by_placeholder
 from advisor.recommend.layouts import describe_nodes
 
-NODES: Final = "pools"
-"""The route's name for the Nodes screen, which is no single question."""
 UNKNOWN: Final = "unknown"
 _MAX_TEXT_LENGTH: Final = 120
 _MAX_LISTED_CIDRS: Final = 3
@@ -70,25 +69,21 @@ class _Statement(NamedTuple):
     paths: tuple[str, ...] = ()
 
 
-def _get_decision(question: str) -> Decision:
-    return decisions.find_decision_by_id(question) or decisions.ZONE_COUNT
-
-
 def _is_asked(question: str, design: Design) -> bool:
-    if question == NODES:
+    if question == POOLS:
         return True
-    decision = _get_decision(question)
+    decision = get_question(question)
     return is_on_route(decision, design) and decisions.is_offered(decision, design)
 
 
 def _state(question: str, design: Design) -> _Statement:
-    decision = _get_decision(question)
+    decision = get_question(question)
     text = decisions.label(decision.path, decisions.get_answer(decision, design))
     return _Statement(qualify_answer(design, decision.path, text), (decision.path,))
 
 
 def _has_known_answer(question: str, design: Design) -> bool:
-    decision = _get_decision(question)
+    decision = get_question(question)
     if not _is_asked(question, design) or is_stand_in(design, decision.path):
         return False
     return bool(decisions.get_answer(decision, design))
@@ -100,7 +95,7 @@ def _describe_goals(design: Design, _: Catalog) -> Iterator[_Statement]:
     if survives:
         yield _Statement("Survive an AZ outage")
     if budget is not None:
-        yield _Statement(f"${budget:,.0f} a month")
+        yield _Statement(f"{format_whole_dollars(budget)} a month")
     paths = ("goals.survive_zone_loss", "goals.monthly_budget_usd")
     has_goal = survives or budget is not None
     yield _Statement("" if has_goal else qualify_answer(design, paths[0], "None"), paths)
@@ -156,7 +151,7 @@ def _describe_api_access(design: Design, _: Catalog) -> Iterator[_Statement]:
 
 
 def _describe_allowlist(design: Design) -> _Statement:
-    cidrs, path = design.control_plane.endpoint.public_cidrs, _get_decision("api-ranges").path
+    cidrs, path = design.control_plane.endpoint.public_cidrs, get_question("api-ranges").path
     if knowledge(design, path).certainty is Certainty.UNKNOWN:
         return _Statement(f"allowlist {UNKNOWN}")
     if not cidrs:
@@ -232,7 +227,7 @@ _DESCRIPTIONS: Final[Mapping[str, Callable[[Design, Catalog], Iterator[_Statemen
     "endpoint-public": _describe_api_access,
     "node-subnets": _describe_egress,
     "protocols": _describe_traffic,
-    NODES: _describe_nodes,
+    POOLS: _describe_nodes,
     "roles": _describe_access,
 }
 """By the first question of a screen. The other screens have only one question."""

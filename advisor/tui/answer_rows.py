@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Final, NamedTuple, TypeVar
 from advisor import decisions
 from advisor.actions.problem_order import ProblemKind
 from advisor.decisions import Step
-from advisor.decisions.route import ROUTE, get_screen_title
-from advisor.recommend.main_answers import NODES
+from advisor.decisions.question_names import get_question
+from advisor.decisions.route import POOLS, ROUTE, get_screen_title
 from advisor.tui.questions import AnswerStatus, WizardQuestion
 from advisor.tui.step_questions import STEP_TITLES
 
@@ -84,14 +84,14 @@ def mark_question(mark: AnswerMark, question: str) -> MarkedQuestion:
     """Return ``mark`` for the question with this ID. Nodes stands for those of a node group."""
     decision = decisions.find_decision_by_id(question)
     return MarkedQuestion(
-        mark, _find_step(question), NODES if decision and decision.pool else question
+        mark, _find_step(question), POOLS if decision and decision.pool else question
     )
 
 
 def _find_step(question: str) -> Step:
-    if question == NODES:
+    if question == POOLS:
         return Step.NODES
-    return (decisions.find_decision_by_id(question) or decisions.ZONE_COUNT).wizard_step
+    return get_question(question).wizard_step
 
 
 def mark_problems(problems: Iterable[ProblemMark]) -> Iterator[MarkedQuestion]:
@@ -101,7 +101,7 @@ def mark_problems(problems: Iterable[ProblemMark]) -> Iterator[MarkedQuestion]:
             continue
         mark = _MARKS_OF_PROBLEMS[kind]
         if path.startswith("nodes.pools"):
-            yield mark_question(mark, NODES)
+            yield mark_question(mark, POOLS)
         elif decision := decisions.find_decision_by_path(path):
             yield mark_question(mark, decision.id)
         else:

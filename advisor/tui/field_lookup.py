@@ -8,10 +8,11 @@ from typing import Final, NamedTuple
 from advisor import decisions
 from advisor.decisions import Step
 from advisor.decisions.placeholders import list_example_bucket_paths
+from advisor.decisions.route import POOLS
 from advisor.model.design import Design
 from advisor.rules import Finding, State
 from advisor.session import EditedQuestion
-from advisor.tui.node_groups import INSTANCE_TYPES, POOLS, get_selected_node_group
+from advisor.tui.node_groups import INSTANCE_TYPES, get_selected_node_group
 
 _SELECTOR: Final = re.compile(r"\[[^\]]*\]")
 _NODE_GROUP: Final = re.compile(r"nodes\.pools\[([^\]]+)\]")

@@ -5,12 +5,12 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.catalog import bundled
+from advisor.decisions.route import POOLS
 from advisor.model.design import Design
 from advisor.model.infrastructure import NodePool
 from advisor.sizing.group_roles import list_workers_first
 from advisor.tui.questions import QuestionKind, WizardQuestion
 
-POOLS: Final = "pools"
 INSTANCE_TYPES: Final = "pool-types"
 """The question that the Nodes screen answers."""
 

@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 from advisor import decisions
 from advisor.compare import Comparison, DecisionDifferenceRow, list_answering_designs
 from advisor.decisions import Step
+from advisor.decisions.route import POOLS
 from advisor.model.derived_fields import (
     NODE_GROUPS,
     has_derived_architecture,
@@ -19,7 +20,6 @@ from advisor.model.text import printable
 from advisor.recommend.given import read_given
 from advisor.recommend.layouts import describe_nodes
 from advisor.recommend.main_answers import (
-    NODES,
     UNKNOWN,
     AnswerComparison,
     compare_main_answers,
@@ -85,7 +85,7 @@ def _build_main_row(answer: AnswerComparison, comparison: Comparison) -> TableRo
     irreversible = next((row.one_way for row in differences if row.one_way), "")
     texts = answer.texts
     details: tuple[str, ...] = ()
-    if answer.question == NODES:
+    if answer.question == POOLS:
         paths, texts = (NODE_GROUPS,), tuple(map(_mark_unknown_size, texts, designs))
         if all(map(has_known_nodes, designs)):
             details = tuple(map(_describe_node_groups, designs))

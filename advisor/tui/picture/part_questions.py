@@ -6,6 +6,7 @@ from typing import Final
 
 from advisor import decisions
 from advisor.decisions import Decision, Step
+from advisor.decisions.route import POOLS
 from advisor.model.design import Design
 from advisor.plan.resources import ResourceKind
 from advisor.report.architecture import model
@@ -17,7 +18,6 @@ from advisor.report.architecture.grouping import (
     SERVICE_PREFIX,
 )
 from advisor.tui.field_lookup import QuestionLocation
-from advisor.tui.node_groups import POOLS
 from advisor.tui.picture.targets import SOFTWARE_PREFIX, VPC, ZONES
 
 _SERVICE_QUESTIONS: Final = {

@@ -11,6 +11,7 @@ from textual.containers import Horizontal, Vertical
 from textual.content import Content
 
 from advisor.decisions import Step
+from advisor.decisions.route import POOLS
 from advisor.report.layout.text import format_count
 from advisor.tui import messages
 from advisor.tui.answer_rows import Section, find_section
@@ -19,7 +20,7 @@ from advisor.tui.company_questions import add_company_status
 from advisor.tui.decision.state import Previews
 from advisor.tui.header_line import HeaderFigures
 from advisor.tui.navigation import DECIDE, NavigationState
-from advisor.tui.node_groups import POOLS, resolve_question_key
+from advisor.tui.node_groups import resolve_question_key
 from advisor.tui.previews import OptionPreviewer
 from advisor.tui.questions import QuestionKind, WizardQuestion
 from advisor.tui.route_screens import find_next_screen

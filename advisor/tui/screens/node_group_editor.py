@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from textual.widget import Widget
 
+from advisor.decisions.route import POOLS
 from advisor.errors import AdvisorError
 from advisor.model.derived_fields import has_derived_architecture
 from advisor.model.design import Design
@@ -21,7 +22,7 @@ from advisor.session import EditedQuestion, Session
 from advisor.sizing.added_groups import GroupPurpose, build_node_group
 from advisor.sizing.group_roles import list_workers_first
 from advisor.tui.answers import describe_rejection
-from advisor.tui.node_groups import INSTANCE_TYPES, POOLS, get_selected_node_group
+from advisor.tui.node_groups import INSTANCE_TYPES, get_selected_node_group
 from advisor.tui.nodes.question import build_derivation_context, derive_with_type
 from advisor.tui.questions import build_question
 from advisor.tui.screens.dialogs import Ask, DialogChoice
