@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field, replace
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import TYPE_CHECKING, Any, ClassVar, Final
 
@@ -14,42 +13,40 @@ from textual.binding import Binding, BindingType
 from textual.content import Content
 
 from advisor.actions.export import tool_choice
-from advisor.actions.export.addon_checklist import AddonChecklist, build_addon_checklist
+from advisor.actions.export.addon_checklist import build_addon_checklist
 from advisor.actions.export.tool_choice import TOOL_QUESTION, ToolOption
-from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
 from advisor.formats.exporting.folder import README
 from advisor.formats.steps.lines import Command, Heading
 from advisor.formats.writing import targets
 from advisor.report.layout.text import format_count
-from advisor.report.wording.departures import describe_departure_cost, title_departure
-from advisor.session import Session
 from advisor.tui.answers import describe_rejection
 from advisor.tui.background import BackgroundSearch, Finished, Result, run_in_thread
 from advisor.tui.base_app import BaseApp
 from advisor.tui.command_steps import copy_block
 from advisor.tui.messages import JumpWanted, ProblemsCounted, ViewChosen
-from advisor.tui.placeholders import SUBNETS, Placeholder, list_placeholders
+from advisor.tui.placeholders import list_placeholders
 from advisor.tui.screens import export_rows as rows
 from advisor.tui.screens import export_sections as sections
 from advisor.tui.screens import export_writing
-from advisor.tui.screens.dialogs import confirm
+from advisor.tui.screens.accept_all import offer_all_recommendations
+from advisor.tui.screens.export_checklist import iter_checklist_rows
 from advisor.tui.screens.export_comparisons import AddonEffects, Comparisons, DesignComparer
 from advisor.tui.screens.export_form import ExportForm
-from advisor.tui.screens.export_preview import ExportPreview, build_export_preview
+from advisor.tui.screens.export_outcome import find_only_command, list_step_rows, render_status
+from advisor.tui.screens.export_preview import build_export_preview
+from advisor.tui.screens.export_review import PREPARING, Review
 from advisor.tui.screens.export_sections import Section
 from advisor.tui.screens.export_steps import (
     describe_script,
-    find_apply_command,
-    iter_step_rows,
     preview_steps,
 )
 from advisor.tui.screens.irreversible_rows import build_irreversible_section
 from advisor.tui.screens.prompts import prompt_for_subnets
-from advisor.tui.theme import DONE, ERROR, MUTED, SUCCESS, WARNING
+from advisor.tui.theme import DONE, ERROR, MUTED, SUCCESS
 from advisor.tui.unbound import declare_action
-from advisor.tui.widgets.row_page import PageRow, RowPage, Source, build_heading
+from advisor.tui.widgets.row_page import PageRow, RowPage, Source
 
 if TYPE_CHECKING:
     from advisor.decisions import Decision
@@ -61,30 +58,7 @@ if TYPE_CHECKING:
 
 _WRITE: Final = "write"
 _FINISH: Final = "finish"
-_GO_TO_QUESTION: Final = "go to the question"
 _REPORTS: Final = {"html": "HTML", "markdown": "Markdown"}
-_GAP: Final = PageRow("", Content())
-_PREPARING: Final = ExportPreview("Preparing the files…", "")
-_MAX_LISTED_CHANGES: Final = 8
-
-
-@dataclass
-class _Review:
-    """What is known about one design. The files and the comparisons arrive from threads."""
-
-    evaluation: Evaluation
-    target: str
-    addons: AddonChecklist
-    export: ExportPreview = _PREPARING
-    placeholders: list[Placeholder] = field(default_factory=list)
-    comparisons: Comparisons = field(default_factory=Comparisons)
-    addon_effects: AddonEffects | None = None
-    """None until the add-ons are shown."""
-    failure: str = ""
-    """Why the comparisons could not be completed."""
-    record: DecisionRecord | None = None
-    record_search: BackgroundSearch | None = None
-    outcome: export_writing.WriteOutcome | None = None
 
 
 class ExportView(RowPage):
@@ -193,10 +167,10 @@ class ExportView(RowPage):
         self._has_files.clear()
         self._prepare_files()
 
-    def _build_review(self) -> _Review:
+    def _build_review(self) -> Review:
         work = self._work
         addons = build_addon_checklist(work.design, self._opening.catalog)
-        return _Review(work.evaluation, work.export_target, addons)
+        return Review(work.evaluation, work.export_target, addons)
 
     @in_background(exclusive=True, group="files")
     async def _prepare_files(self) -> None:
@@ -254,7 +228,7 @@ class ExportView(RowPage):
         comparer = DesignComparer(session, BackgroundSearch.stop_if_cancelled)
         lacks_addon_effects = self._lacks_addon_effects
 
-        def compare() -> Iterator[tuple[_Review, Comparisons | AddonEffects]]:
+        def compare() -> Iterator[tuple[Review, Comparisons | AddonEffects]]:
             if not review.comparisons.tools:
                 yield review, comparer.compare(review.evaluation, offer)
             if lacks_addon_effects:
@@ -301,20 +275,6 @@ class ExportView(RowPage):
         self._has_form = not export.is_edit and bool(self.form.fields)
         label = tool_choice.describe_target(self._review.target).label
         self.form.border_title = Content(f"Files for {label}")
-
-    def _render_status(self) -> Content:
-        outcome = self._review.outcome
-        if outcome is None:
-            return self._render_reminder() or Content.styled("Writing deploys nothing.", MUTED)
-        done = f"{DONE} Wrote {outcome.output}" if outcome.output else outcome.status
-        lead = Content.assemble((done, f"bold {SUCCESS}"), ("  Nothing was deployed.", MUTED))
-        command, reminder = Content(), self._render_reminder()
-        if text := find_apply_command(outcome.steps):
-            case = "Then run" if reminder else "Next, run"
-            if outcome.cases:
-                case = f"For {outcome.cases[0][0]}, run"
-            command = Content.assemble(f"  {case} ", (text, "bold $text-primary"))
-        return rows.join_lines(lead, reminder, command)
 
     def draw_panes(self) -> None:
         """Explain the focused input, or else the current row."""
@@ -379,12 +339,13 @@ class ExportView(RowPage):
 
     def _draw(self) -> None:
         if self._lacks_files:  # earlier rows stay, so that the cursor keeps its place
-            waiting = PageRow(_WRITE, Content.styled(_PREPARING.title, MUTED), title="Export")
+            waiting = PageRow(_WRITE, Content.styled(PREPARING.title, MUTED), title="Export")
             listed = [row._replace(action=None, preview=None) for row in self.rows or [waiting]]
             self.show_rows(Content("Export"), listed, self._review.evaluation)
             return
         review, self._sections = self._review, []
-        steps = self._list_step_rows()
+        outcome = None if self._find_only_command() else review.outcome
+        steps = list_step_rows(outcome, self._work.original.rollouts, partial(copy_block, self.app))
         first = (
             self._build_outcome_row(review.outcome, steps)
             if review.outcome
@@ -401,11 +362,11 @@ class ExportView(RowPage):
         listed = [
             *lead,
             *steps,
-            *_add_heading("Before you deploy", self._iter_open_rows()),
-            *_add_heading("Details", details),
+            *rows.add_heading("Before you deploy", self._iter_open_rows()),
+            *rows.add_heading("Details", details),
         ]
         self.default_source = review.export.main
-        self.form.show_status(self._render_status())
+        self.form.show_status(render_status(review))
         self.show_rows(Content("Export"), listed, review.evaluation)
 
     def _fold(self, section: Section) -> list[PageRow]:
@@ -423,12 +384,6 @@ class ExportView(RowPage):
             yield Section(sections.summarize_files(export.files), self._iter_file_rows)
         if self._opening.rules is not None:
             yield Section(sections.summarize_reports(_REPORTS.values()), self._iter_report_rows)
-
-    def _render_reminder(self) -> Content:
-        left = sum(bool(placeholder.path) for placeholder in self._review.placeholders)
-        when = "and write again before you deploy" if self._review.outcome else "before you deploy"
-        text = f"✎ Fill in {format_count(left, 'placeholder')} {when}."
-        return Content.styled(text if left else "", WARNING)
 
     def _build_write_row(self) -> PageRow:
         review = self._review
@@ -486,29 +441,7 @@ class ExportView(RowPage):
 
     def _find_only_command(self) -> str:
         """Return the command that the form shows after a write, if there is no other to list."""
-        outcome = self._review.outcome
-        if outcome is None or outcome.cases[1:] or not self._has_form:
-            return ""
-        commands = [line for line in outcome.steps if isinstance(line, Command)]
-        return "" if commands[1:] else find_apply_command(commands)
-
-    def _list_step_rows(self) -> list[PageRow]:
-        """The steps of an edit stay, because those of the next edit start from their result."""
-        outcome, rollouts = self._review.outcome, self._work.original.rollouts
-        writes = {
-            f" of write {number}" * bool(rollouts[1:]): steps
-            for number, steps in enumerate(rollouts, 1)
-        }
-        if self._find_only_command():
-            outcome = None
-        if outcome is not None and outcome.cases:
-            writes |= {f" for {name}": steps for name, steps in outcome.cases}
-        elif outcome is not None and outcome.steps not in rollouts:
-            writes[" of the export" * bool(rollouts)] = outcome.steps
-        listed, copy = [], partial(copy_block, self.app)
-        for suffix, steps in writes.items():
-            listed += _add_heading(f"Next steps{suffix}", iter_step_rows(steps, suffix, copy))
-        return listed
+        return find_only_command(self._review.outcome) if self._has_form else ""
 
     def _build_finish_row(self, write_row: PageRow) -> PageRow | None:
         """Build the row that ends ``--export``, if the design can be exported."""
@@ -551,38 +484,14 @@ class ExportView(RowPage):
 
     def _iter_open_rows(self) -> Iterator[PageRow]:
         review = self._review
-        ready = review.export.ready
-        for position, error in enumerate(ready.refused if ready else ()):
-            yield PageRow(
-                f"rejected-{position}",
-                Content.assemble(("✖ ", ERROR), error.title),
-                title=replace(ready, refused=(error,)).refusal if ready else "",
-                about=rows.join_lines(error.message, error.remedy),
-                action=(_GO_TO_QUESTION, partial(self.post_message, JumpWanted(error.path)))
-                if error.path
-                else None,
-            )
-        for title, notes in review.export.notes.items():
-            label = Content.assemble(("▲ ", WARNING), title)
-            yield rows.build_text_row(title, label, notes[0], notes)
-        if ready and ready.export.design and is_self_managed_stack(ready.export.design):
-            yield rows.build_learning_stack_row()
-        for placeholder in review.placeholders:
-            row = rows.build_placeholder_row(placeholder)
-            if placeholder.path == SUBNETS:
-                yield row._replace(action=("fill in", self._fill_subnets))
-            elif not placeholder.fits_a_line:
-                yield row
-        if problems := rows.build_problems_row(review.comparisons.problems, review.evaluation):
-            show = partial(self.post_message, ViewChosen("problems"))
-            yield problems._replace(action=("go to Problems", show))
-        if not review.export.is_edit:
-            yield from rows.iter_note_rows(ready.export) if ready else ()
-            design = review.evaluation.design
-            if section := build_irreversible_section(
-                design, lambda path: self.post_message(JumpWanted(path))
-            ):
-                yield from self._fold(section)
+        yield from iter_checklist_rows(review, self.post_message, self._fill_subnets)
+        if review.export.is_edit:
+            return
+        design = review.evaluation.design
+        if section := build_irreversible_section(
+            design, lambda path: self.post_message(JumpWanted(path))
+        ):
+            yield from self._fold(section)
 
     def _iter_addon_rows(self) -> Iterator[PageRow]:
         review = self._review
@@ -590,7 +499,9 @@ class ExportView(RowPage):
             if not is_option_possible(addon.decision, addon.toggled_answer, self._work.design):
                 # The answer would replace the tool, which a tick must not do.
                 ask = partial(self.post_message, JumpWanted(addon.decision.path))
-                yield rows.build_blocked_addon_row(addon)._replace(action=(_GO_TO_QUESTION, ask))
+                yield rows.build_blocked_addon_row(addon)._replace(
+                    action=(rows.GO_TO_QUESTION, ask)
+                )
                 continue
             effects = review.addon_effects.by_title if review.addon_effects else {}
             preview = effects[addon.title][0].edit if addon.title in effects else None
@@ -689,7 +600,7 @@ class ExportView(RowPage):
     def action_switch(self) -> None:
         """Tick an add-on, choose a tool, or open or close a section or a folder."""
         row = self.current_row
-        if row is None or row.action is None or row.action[0] == _GO_TO_QUESTION:
+        if row is None or row.action is None or row.action[0] == rows.GO_TO_QUESTION:
             return
         if row.is_fold or row.id.startswith(("addon-", "tool-")):
             row.action[1]()
@@ -700,25 +611,8 @@ class ExportView(RowPage):
 
     @in_background(exclusive=True, group="dialog")
     async def action_accept_all(self) -> None:
-        """List what following every recommendation changes, and apply it as one edit."""
-        try:
-            await self._work.settle_folder()
-        except AdvisorError as problem:
-            self.notify(describe_rejection(problem), severity="warning", markup=False)
-            return
-        accepted = await self._work.compute(Session.find_best_design)
-        lines = [
-            f"{title_departure(step)}: {step.recommendation.label} "
-            f"({describe_departure_cost(step)}). {step.recommendation.caution}".rstrip()
-            for step in accepted.applied
-        ]
-        if not lines:
-            self.notify("No recommendation applies without a new cluster or another tool.")
-            return
-        if rest := lines[_MAX_LISTED_CHANGES:]:
-            lines[_MAX_LISTED_CHANGES:] = [f"and {len(rest)} more"]
-        if await confirm(self.app, "Accept all recommendations?", "\n".join(lines), "Apply"):
-            self._work.replace(accepted.design, "Accept all recommendations")
+        """Offer to follow every recommendation."""
+        await offer_all_recommendations(self.app, self._work)
 
     # --- writing ---------------------------------------------------------------------------------
 
@@ -799,7 +693,7 @@ class ExportView(RowPage):
         if review.record is not None:
             return Source("Report", markdown(review.record), "markdown")
 
-        def generate() -> Iterator[tuple[_Review, DecisionRecord]]:
+        def generate() -> Iterator[tuple[Review, DecisionRecord]]:
             yield review, self._build_record(evaluation)
 
         review.record_search = review.record_search or BackgroundSearch(self.post_message, generate)
@@ -812,8 +706,3 @@ class ExportView(RowPage):
             record = await self._work.compute(lambda _: self._build_record(self._review.evaluation))
         if outcome := await export_writing.write_report(self.app, record, page, self._work):
             self.notify("\n".join((outcome.status, *outcome.notes)), markup=False)
-
-
-def _add_heading(title: str, section: Iterable[PageRow]) -> list[PageRow]:
-    listed = list(section)
-    return [_GAP, build_heading(title), *listed] if listed else []

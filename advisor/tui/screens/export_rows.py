@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Final
@@ -36,7 +36,7 @@ from advisor.tui.theme import (
     WARNING,
     render_finding_counts,
 )
-from advisor.tui.widgets.row_page import PageRow, Source
+from advisor.tui.widgets.row_page import PageRow, Source, build_heading
 
 if TYPE_CHECKING:
     from advisor.actions.export.addon_checklist import AddonPrice, OptionalAddon
@@ -46,6 +46,8 @@ if TYPE_CHECKING:
     from advisor.recommend import OptionRow
     from advisor.tui.placeholders import Placeholder
 
+GO_TO_QUESTION: Final = "go to the question"
+_GAP: Final = PageRow("", Content())
 _MAX_CHANGES: Final = 2
 _MAX_CHANGES_IN_FULL: Final = 5
 _EXTERNAL_ETCD: Final = ("etcd.topology", "etcd.instance_type")
@@ -58,6 +60,12 @@ _LANGUAGES: Final = {
 def join_lines(*lines: Content | str) -> Content:
     """Join the lines that are not empty."""
     return Content("\n").join(Content.assemble(line) for line in lines if line)
+
+
+def add_heading(title: str, section: Iterable[PageRow]) -> list[PageRow]:
+    """Put a heading above the rows, if there are any."""
+    listed = list(section)
+    return [_GAP, build_heading(title), *listed] if listed else []
 
 
 def render_star(reason: str) -> Content:
