@@ -42,6 +42,7 @@ nav:
       - diagram.md
   - Deploy:
       - exports.md
+      - export-targets.md
       - addons.md
       - takeover.md
       - self-managed-stack.md
@@ -86,6 +87,7 @@ nav:
   - Methods:
       - methods/recommendations.md
       - methods/changes.md
+      - methods/exports.md
       - methods/sizing.md
       - node-groups.md
       - methods/scenarios.md
