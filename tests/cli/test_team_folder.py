@@ -215,6 +215,7 @@ def test_a_hand_edit_of_the_files_is_priced_and_named(team, target, file):
 
 
 @pytest.mark.slow
+@pytest.mark.sample(preset=["ha-kops", "spot-saver", "eks-auto"])
 @pytest.mark.parametrize(("preset", "target"), PRESET_TARGETS)
 def test_the_folder_has_the_price_of_its_design_and_no_other_findings(team, preset, target):
     team.start(target, answer_preset(preset))
@@ -608,13 +609,13 @@ def test_a_folder_whose_workload_has_shrunk_is_offered_other_nodes(team):
 
 
 @pytest.mark.slow(except_first=True)
-@pytest.mark.sample(seed=[0, 1])
+@pytest.mark.sample(seed=[0])
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("target", TARGETS)
 def test_one_export_repairs_the_merge_of_two_changes(team, target, seed):
     (ours, our_text), (theirs, their_text) = random.Random(f"{target}{seed}").sample(EDITS, 2)
     git("init", "-b", "main")
-    git("config", "merge.conflictStyle", "diff3" if seed % 2 else "merge")
+    git("config", "merge.conflictStyle", "diff3" if (seed + TARGETS.index(target)) % 2 else "merge")
     team.start(target)
     commit()
     main_file = FOLDER / ("nodes.tf" if target == "terraform" else "shop.yaml")

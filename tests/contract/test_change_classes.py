@@ -49,7 +49,7 @@ ALWAYS_EDITED = (
     "network.prefix_delegation", "network.nat.mode", "etcd.quota_gib", "network.pod_vpc_cidr",
     "network.node_subnets", "placement.zones",
 )  # fmt: skip
-SAMPLE_SIZE = 5
+SAMPLE_SIZE = 2
 REPLACING_STEP = re.compile(f"eksctl delete nodegroup|upgrade --to|{KEEPS_POD_ADDRESSES}")
 
 

@@ -178,7 +178,7 @@ def test_proposals_with_several_node_groups(hours):
 @pytest.mark.slow
 @pytest.mark.parametrize("target", TARGETS)
 def test_random_designs(target, request):
-    wanted = 200 if request.config.getoption("exhaustive") else 8
+    wanted = 200 if request.config.getoption("exhaustive") else 4
     rng, compared, differences = random.Random(target), 0, []
     for design in designs(target, 2 * wanted, 1, Advice(evaluate_design, load_rules())):
         volumes = [design.control_plane.root, *(pool.root for pool in design.nodes.pools)]

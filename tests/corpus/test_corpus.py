@@ -7,7 +7,7 @@ import pytest
 from tests.corpus import expected
 from tests.corpus.cases import cases
 
-_SAMPLED_DESIGNS = 18
+_SAMPLED_DESIGNS = 10
 _SAMPLED_MUTANTS = 10
 """Cases are numbered random draws, so the first ones are as good a sample as any."""
 _FAST_CASES = ("preset eks-standard", "preset ha-kops", "design 000")

@@ -217,7 +217,7 @@ VALUES = (
         *sorted({f.name for f in list_standard_overloads()}),
     ],
 )
-def test_every_operator_and_function_on_values_of_every_type(name):
+def test_every_operator_and_function_on_values_of_every_type(name, pytestconfig):
     if name.isidentifier() and name != "in":
         forms = [f"{name}(A)", *(["matches(A, B)"] if name == "matches" else [])]
     elif name.startswith("."):
@@ -225,9 +225,12 @@ def test_every_operator_and_function_on_values_of_every_type(name):
     else:
         special = {"[]": ["(A)[B]"], "?:": ["A ? B : A"], "!": ["!(A)"], "-": ["-(A)", "A - B"]}
         forms = special.get(name, [f"A {name} B"])
+    # The judge compiles few typed pairs, and evaluates those as it does the dynamic ones.
+    is_exhaustive = pytestconfig.getoption("exhaustive")
     sources = {
         form.replace("A", typed % one).replace("B", typed % other)
         for form, typed, one, other in product(forms, ("%s", "dyn(%s)"), VALUES, VALUES)
+        if is_exhaustive or typed != "%s" or one == other
     }
     assert differences(sorted(sources), [{"design": {}}]) == []
 

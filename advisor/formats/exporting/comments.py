@@ -142,13 +142,13 @@ def _render_value_comment(text: str, depth: int) -> list[str]:
 
 def _has_comments(value: Any) -> bool:
     """Return whether ``value`` has a comment at any depth."""
+    if isinstance(value, str):
+        return False
     if isinstance(value, CommentedValue):
         return True
     if isinstance(value, Mapping):
-        return any(_has_comments(item) for item in value.values())
-    if isinstance(value, Sequence) and not isinstance(value, str):
-        return any(_has_comments(item) for item in value)
-    return False
+        return any(map(_has_comments, value.values()))
+    return isinstance(value, Sequence) and any(map(_has_comments, value))
 
 
 def _indent_line(line: str) -> str:

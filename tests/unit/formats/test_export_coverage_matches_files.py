@@ -134,8 +134,8 @@ def list_fields_to_vary(target: str, number: int, *, exhaustive: bool) -> list[F
 
 
 def is_sampled(target: str, field: Field) -> bool:
-    """Select a quarter of the fields for each target, and every field for at least one target."""
-    return (zlib.crc32(field.pattern.encode()) + targets().index(target)) % 4 == 0
+    """Deal the fields out, so that each has one target."""
+    return targets()[zlib.crc32(field.pattern.encode()) % len(targets())] == target
 
 
 @cache
@@ -190,12 +190,13 @@ def names_missing(place: str, text: str) -> list[str]:
     """The names in a place such as ``Group[<pool>].spec.role`` that ``text`` does not hold."""
     paths = [part for part in re.sub(r"<.*?>", "", place).split(": ") if " " not in part]
     names = [name for path in paths for name in re.findall(r"[\w*]+", path) if name != "header"]
-    words = " ".join(set(re.findall(r"\w+", text)))
-    return [name for name in names if not re.search(_as_word(name), words)]
+    return [name for name in names if not _has_word(text, name)]
 
 
-def _as_word(name: str) -> str:
-    return r"\b" + name.replace("*", r"\w*") + r"\b"
+def _has_word(text: str, name: str) -> bool:
+    # A pattern that starts with \b is tried at every position, which is far slower.
+    matches = re.finditer(name.replace("*", r"\w*") + r"\b", text)
+    return any(re.compile(r"\b").match(text, match.start()) for match in matches)
 
 
 def test_no_target_goes_unchecked() -> None:

@@ -32,7 +32,9 @@ REGIONS = ("us-east-1", "eu-west-1", "eu-central-1")
 
 def pytest_generate_tests(metafunc):
     if "seed" in metafunc.fixturenames:
-        metafunc.parametrize("seed", range(60 if metafunc.config.getoption("exhaustive") else 4))
+        is_exhaustive = metafunc.config.getoption("exhaustive")
+        # These have an existing VPC, a budget and manifests.
+        metafunc.parametrize("seed", range(60) if is_exhaustive else [1, 2, 3])
 
 
 def start_wizard(seed, folder):

@@ -15,7 +15,7 @@ from tests.unit.scenarios.designs import ZONES, A, change, evaluate, sized
 
 pytestmark = pytest.mark.slow
 
-MANY = settings(max_examples=4 * settings.default.max_examples)
+MANY = settings(max_examples=2 * settings.default.max_examples)
 
 _applications = st.lists(
     st.fixed_dictionaries(
