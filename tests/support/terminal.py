@@ -25,7 +25,7 @@ class Terminal:
     def tmux(self, *arguments: str) -> str:
         """What a command of tmux prints."""
         command = [str(PROGRAM), "-S", str(self._socket), "-f", os.devnull, *arguments]
-        # readline sets COLUMNS and LINES behind os.environ, and they would override the pane's size.
+        # readline sets COLUMNS and LINES behind os.environ, and they override the pane's size.
         done = subprocess.run(command, check=True, capture_output=True, text=True, env=os.environ)
         return done.stdout
 
