@@ -65,6 +65,7 @@ def test_another_environment_or_a_redundant_cluster_has_no_advice(run):
     assert list_risks(check(EKSCTL + "vpc: {nat: {gateway: HighlyAvailable}}\n")) == []
 
 
+@pytest.mark.slow
 def test_a_waiver_accepts_the_advice(run):
     cluster = check(EKSCTL).cluster
     waiver = {"rule": "NET-021", "reason": "A test cluster", "who": "ops", "until": "2099-01-01"}

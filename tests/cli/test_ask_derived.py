@@ -234,6 +234,7 @@ def test_converting_an_existing_cluster_says_that_it_needs_a_new_one(ask, run, f
     assert "needs new nodes or a new cluster" in result.err
 
 
+@pytest.mark.slow
 def test_contradicting_answers_name_both(ask):
     _, text = ask("load-balancer=nlb", "ingress=gateway-api-alb", code=2)
     assert "ingress=gateway-api-alb" in text

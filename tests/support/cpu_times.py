@@ -25,6 +25,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    if config.getoption("cpu_times") or config.getoption("xmlpath"):
+        config.pluginmanager.register(_Meter())
     is_worker = hasattr(config, "workerinput")
     if config.getoption("cpu_times") and not is_worker:
         config.pluginmanager.register(_TableWriter())
@@ -35,15 +37,15 @@ def _read_cpu_seconds() -> float:
     return sum(usage.ru_utime + usage.ru_stime for usage in usages)
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_protocol(item: pytest.Item) -> None:
-    item.stash[_START] = _read_cpu_seconds()
+class _Meter:
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_protocol(self, item: pytest.Item) -> None:
+        item.stash[_START] = _read_cpu_seconds()
 
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo) -> None:
-    if call.when == "teardown":
-        item.user_properties.append((_PROPERTY, _read_cpu_seconds() - item.stash[_START]))
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_makereport(self, item: pytest.Item, call: pytest.CallInfo) -> None:
+        if call.when == "teardown":
+            item.user_properties.append((_PROPERTY, _read_cpu_seconds() - item.stash[_START]))
 
 
 class _TableWriter:

@@ -1,8 +1,11 @@
 """A killed wizard loses less than a second of work, however fast the edits follow each other."""
 
+import pytest
+
 from tools.wizard_screen import wait_until_idle
 
 
+@pytest.mark.slow
 async def test_a_later_edit_does_not_postpone_the_recovery_file(wizard, monkeypatch):
     app, timers = wizard("dev"), []
 

@@ -328,6 +328,7 @@ async def test_the_export_target_and_the_optional_needs_reach_the_search(
         await user.press("down space right space", then="eksctl, True, 1.0. jobs pci")
 
 
+@pytest.mark.slow
 async def test_a_framework_shows_its_private_api_and_keeps_the_answer(wizard, context, monkeypatch):
     def suggest(answers, _, **__):
         raise new_design.AdvisorError(f"Answer: {answers.needs['network']}.")

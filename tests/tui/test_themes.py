@@ -216,6 +216,7 @@ def test_the_first_theme(wizard, store, monkeypatch, remembered, setting, enviro
         ("unwritable", "it is a folder."),
     ],
 )
+@pytest.mark.slow
 async def test_a_chosen_theme_is_remembered_or_the_user_is_told(wizard, store, case, notice):
     options = {
         "configured": {"theme": DARK.name},

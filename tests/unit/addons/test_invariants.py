@@ -115,6 +115,7 @@ def test_the_random_designs_install_every_chart() -> None:
     assert installed == {name for name, each in load_entries().templates.items() if "chart" in each}
 
 
+@pytest.mark.slow
 def test_delivered_and_manual_fields_exist_in_the_design() -> None:
     known = set(patterns())
     for _, addon in iter_addons():

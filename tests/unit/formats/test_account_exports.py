@@ -109,6 +109,7 @@ def test_each_resource_whose_schema_has_tags_gets_them_and_each_role_the_boundar
     assert missed == []
 
 
+@pytest.mark.slow
 def test_each_type_that_a_writer_names_gets_the_tags_if_its_schema_has_them():
     from cfnlint.schema import PROVIDER_SCHEMA_MANAGER
 

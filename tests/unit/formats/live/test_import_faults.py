@@ -172,6 +172,7 @@ def test_a_connection_that_is_cut(server: AwsServices) -> None:
     assert "HTTPS_PROXY" in refused(server, aws.reset, NoNetwork)
 
 
+@pytest.mark.slow
 def test_no_answer_in_time(server: AwsServices) -> None:
     server.fail(aws.slow, of("DescribeCluster"))
     with pytest.raises(NoNetwork, match=r"[Tt]imed? ?out"):
