@@ -8,11 +8,14 @@ from pathlib import Path
 import pytest
 
 from advisor import api
+from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.errors import NotFoundError
+from advisor.formats.writing import export
 from advisor.inputs import InputOptions, resolve, resolve_fleet, split_clusters, walk
 from advisor.inputs.discovery import NoClusterFilesError
 from advisor.inputs.manifest_files import read_named_folders
+from tests.support.exported_folders import answer_preset
 from tests.support.root_module import MAIN
 
 EKSCTL = """\
@@ -467,3 +470,24 @@ def test_the_external_etcd_members_of_kubeadm_are_no_clusters(one_cluster):
     write(api.export(api.load("2016-true-ha"), "kubeadm").files)
     (cluster,) = split_clusters(resolve(".", one_cluster=one_cluster))
     assert sum(b"initial-cluster" in file.data for file in cluster.files) == 5
+
+
+@pytest.mark.slow(except_first=True)
+@pytest.mark.parametrize(
+    ("preset", "target"),
+    [
+        ("ha-kops", "cloudformation"),
+        ("2016-true-ha", "cloudformation"),
+        ("ha-kops", "kops"),
+        ("ha-kops", "kubeadm"),
+        ("ha-kops", "capa"),
+        ("eks-standard", "cloudformation"),
+        ("eks-standard", "eksctl"),
+        ("eks-standard", "terraform"),
+        ("eks-standard", "capa"),
+    ],
+)
+def test_an_exported_folder_is_found_from_above(preset, target):
+    write_export_directory(export(target, answer_preset(preset), bundled()), Path("infra"))
+    (cluster,) = resolve_fleet(".", InputOptions())
+    assert cluster.read(bundled()).design.name == preset
