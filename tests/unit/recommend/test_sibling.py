@@ -251,3 +251,9 @@ def test_development_has_no_node_for_each_replica_of_a_database():
     changes = {"goals.survive_zone_loss": False, "goals.capacity_after_zone_loss": None}
     floors = choose_smallest_sizes(paths.replace(design, changes), get_context().catalog)
     assert floors == {"workers": 2}
+
+
+def test_a_sibling_does_not_inherit_the_recovery_goals():
+    goals = {"goals.rpo_minutes": 1_234, "goals.rto_minutes": 2_345}
+    sibling = derive(answer(derive_production(), goals))
+    assert [path for path, minutes in goals.items() if paths.get(sibling, path) == minutes] == []

@@ -7,6 +7,7 @@ from advisor.sizing.cluster_services import (
     DNS_REPLICAS,
     KARPENTER_CPU,
     KARPENTER_MEMORY,
+    SERVICE_SIZE_FIELDS,
     choose_dns_limit,
     choose_service_sizes,
     count_least_system_vcpus,
@@ -60,3 +61,9 @@ def test_the_dns_limit_follows_the_largest_size(instance_type, nodes, limit):
 @pytest.mark.parametrize("design", [eks(AUTO_MODE), kops()], ids=["Auto Mode", "kops"])
 def test_other_platforms_size_their_own_services(design):
     assert choose_service_sizes(design, CATALOG) == choose_dns_limit(design, CATALOG) == {}
+
+
+def test_every_chosen_size_is_listed_as_a_field_that_follows_the_cluster():
+    design = eks(KARPENTER)
+    chosen = choose_service_sizes(design, CATALOG) | choose_dns_limit(design, CATALOG)
+    assert chosen.keys() == set(SERVICE_SIZE_FIELDS)

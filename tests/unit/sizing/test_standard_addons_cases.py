@@ -17,6 +17,7 @@ from tests.unit.sizing.small_clusters import AUTO_MODE, CATALOG, KOPS, cluster
         "kube-proxy": ("network.kube_proxy", "ipvs", True),
         "HPA": ("autoscaling.hpa", False, True),
         "VPA": ("autoscaling.vpa", True, True),
+        "security": ("security.audit_log", True, True),
         "KEDA": ("autoscaling.keda", True, True),
         "interruption handling": ("autoscaling.interruption", "none", True),
         "clients": ("workload.clients", "internal", True),
