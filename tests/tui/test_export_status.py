@@ -1,6 +1,11 @@
 """What the Export page says before and after a write. No screen is needed."""
 
+from advisor import presets
+from advisor.actions.export.design import ExportResult
+from advisor.catalog import bundled
 from advisor.formats.steps.lines import Command
+from advisor.formats.writing import export
+from advisor.model import paths
 from advisor.report.changes.export_changes import ApplyCommand
 from advisor.tui.placeholders import SUBNETS, Placeholder
 from advisor.tui.screens.export_checklist import iter_checklist_rows
@@ -82,3 +87,15 @@ def test_the_checklist_has_the_notes_and_the_values_that_the_form_cannot_take(ju
         ("Subnets", ("fill in", input)),
         ("SSH key", None),
     ]
+
+
+def test_a_rejected_setting_leads_to_its_question(judge):
+    design = paths.replace(presets.load("ha-kops"), {"etcd.topology": "dedicated"})
+    evaluation, posted = judge(design), []
+    files = export("kops", presets.load("ha-kops"), bundled())
+    ready = ExportResult(design, files, evaluation.findings.refused)
+    review = Review(evaluation, "kops", None, ExportPreview("Export", "", ready))
+    row = next(iter_checklist_rows(review, posted.append, input))
+    assert row.title == "kops or AWS would reject this design"
+    row.action[1]()
+    assert [message.path for message in posted] == ["etcd.topology"]
