@@ -191,7 +191,7 @@ def _compare_with_peak(
     cause = "the pods at peak need more nodes"
     if eventually < 1 and not stuck and _holds_normal_load(cluster, failure, counts):
         share = _format_share(eventually)
-        cause = f"{_name_holders(nodes)} the normal load, but only {share} of the peak"
+        cause = f"{_name_holders(nodes)} the normal load and {share} of the peak"
     elif eventually < 1 or stuck:
         cause = _describe_shortfall(nodes, eventually, "peak load", stuck)
     if SPOT not in failure.names and any(loss.reclaimed and loss.lost for loss in losses):

@@ -43,7 +43,7 @@ def test_december_7_2021_spares_only_clusters_without_scaling_and_aws_calls():
     )
     assert workloads("2021-12-07", "eks-standard", PLAIN_WEB | NIGHT_SIZE) == (
         Outcome.DEGRADED,
-        "3 nodes hold the normal load, but only 37% of the peak",
+        "3 nodes hold the normal load and 37% of the peak",
     )
 
 

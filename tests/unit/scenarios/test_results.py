@@ -55,15 +55,15 @@ def test_less_redundancy_is_worse_in_named_scenarios(preset, worse, scenarios):
 def test_minimum_at_the_peak_survives_a_launch_outage_and_a_smaller_one_does_not():
     night = evaluate("eks-standard", NIGHT_SIZE)[ScenarioId.NO_LAUNCHES]
     assert night.outcome == DEGRADED
-    assert night.cause == "3 nodes hold the normal load, but only 37% of the peak"
+    assert night.cause == "3 nodes hold the normal load and 37% of the peak"
     assert evaluate("eks-standard", NIGHT_SIZE | sized(9, 15))[ScenarioId.NO_LAUNCHES].survived
 
 
 @pytest.mark.parametrize(
     ("goal", "nodes", "cause"),
     [
-        ("normal", 6, "6 nodes hold the normal load, but only 73% of the peak"),
-        ("peak", 6, "6 nodes hold the normal load, but only 73% of the peak"),
+        ("normal", 6, "6 nodes hold the normal load and 73% of the peak"),
+        ("peak", 6, "6 nodes hold the normal load and 73% of the peak"),
         ("normal", 1, "1 node holds 12% of the peak load"),
     ],
 )
