@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
 
 from textual.content import Content
 from textual.message import Message
@@ -17,9 +16,6 @@ from advisor.tui.screens import export_rows as rows
 from advisor.tui.screens.export_review import Review
 from advisor.tui.theme import ERROR, WARNING
 from advisor.tui.widgets.row_page import PageRow
-
-if TYPE_CHECKING:
-    pass
 
 
 def iter_checklist_rows(

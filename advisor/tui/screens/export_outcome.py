@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 from textual.content import Content
 
@@ -11,16 +10,10 @@ from advisor.formats.steps.lines import Command
 from advisor.report.layout.text import format_count
 from advisor.tui.screens import export_rows as rows
 from advisor.tui.screens.export_review import Review
-from advisor.tui.screens.export_steps import (
-    find_apply_command,
-    iter_step_rows,
-)
+from advisor.tui.screens.export_steps import find_apply_command, iter_step_rows
 from advisor.tui.screens.export_writing import WriteOutcome
 from advisor.tui.theme import DONE, MUTED, SUCCESS, WARNING
 from advisor.tui.widgets.row_page import PageRow
-
-if TYPE_CHECKING:
-    pass
 
 
 def render_status(review: Review) -> Content:
