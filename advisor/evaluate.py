@@ -21,11 +21,11 @@ from advisor.model.design import Design
 from advisor.model.gaps import GapKind
 from advisor.model.vocabulary import ZoneLossCapacity
 from advisor.plan import Plan
+from advisor.plan.karpenter.node_pools import apply_launched_counts
 from advisor.plan.kubernetes_version import choose_version_for_fix
-from advisor.plan.node_pools import apply_launched_counts
+from advisor.plan.nodes.zone_capacity import loses_autoscaler
 from advisor.plan.operational_overhead import SelfManagedComponent, list_self_managed_components
 from advisor.plan.unread_facts import find_unread_facts
-from advisor.plan.zone_capacity import loses_autoscaler
 from advisor.rules import Facts, Findings, RuleBook
 from advisor.rules.architecture import ARCHITECTURE_RISKS
 from advisor.scenarios import Outcome, ScenarioId, ScenarioResults, list_required_scenarios

@@ -30,17 +30,17 @@ from advisor.model.derived_fields import (
 )
 from advisor.model.design import Design
 from advisor.model.setup import AnswerSetup
-from advisor.recommend.answers import Answer, AnswerContext, record_answer
-from advisor.recommend.cost_change import CostChange, compute_cost_change
-from advisor.recommend.given import Holder, follows_from_answers
+from advisor.recommend.answers.applying import Answer, AnswerContext, record_answer
+from advisor.recommend.answers.given import Holder, follows_from_answers
+from advisor.recommend.ranking.cost_change import CostChange, compute_cost_change
 from advisor.rules import Finding, RuleBook, Severity
 from advisor.scenarios import ScenarioChange, list_differences
 from advisor.sizing.counts import resize_node_groups
 
 if TYPE_CHECKING:
     from advisor.recommend import Accepted, Advice, Departure, OptionRow, Recommender
-    from advisor.recommend.budget_offers import Offer
     from advisor.recommend.edit_result import Edit
+    from advisor.recommend.proposals.budget_offers import Offer
 
 __all__ = [
     "ChangeEffect",
@@ -321,7 +321,9 @@ class Session:
 
     def prepare_changes(self, changes: Changes) -> Edit:
         """Return the edit for a fix or a saving, which is that of the answers it stands for."""
-        from advisor.recommend.fix_answers import convert_to_answers  # not for the first paint
+        from advisor.recommend.edits.fix_answers import (
+            convert_to_answers,  # not for the first paint
+        )
 
         design = self._design
         if not self.resizes_after_edits:
@@ -334,7 +336,7 @@ class Session:
 
     def prepare_vpc(self, answers: Changes) -> Edit:
         """Return the edit that gives all answers of an existing VPC."""
-        from advisor.recommend.existing_vpc import move_into_vpc  # slow to import
+        from advisor.recommend.edits.existing_vpc import move_into_vpc  # slow to import
 
         self._catalog.region(answers["placement.region"])  # rejects an unknown region
         context = self.recommender.derivation_context if self._context.keeps_answers else None
@@ -352,7 +354,7 @@ class Session:
 
     def prepare_confirmation(self) -> Edit:
         """Return the edit that adds what all arrival orders need. A stored design gets a note."""
-        from advisor.recommend.confirmation import confirm_nodes  # slow to import
+        from advisor.recommend.proposals.confirmation import confirm_nodes  # slow to import
 
         context, is_stored = self.recommender.derivation_context, not self._context.follows_workload
         return _evaluate(confirm_nodes(self._design, context, is_stored=is_stored))
@@ -411,7 +413,7 @@ class Session:
 
     def find_newer_choice(self) -> Accepted | None:
         """Return what today's rules make of the answers, if the design holds earlier choices."""
-        from advisor.recommend.stored_nodes import hold_stored_nodes  # slow to import
+        from advisor.recommend.derivation.stored_nodes import hold_stored_nodes  # slow to import
 
         held = hold_stored_nodes(self._design, self.recommender.derivation_context)
         if not held.origin.held:
@@ -485,7 +487,9 @@ class Session:
 
     def list_budget_offers(self) -> list[Offer]:
         """Return the changes of answers that would bring a derived design within its budget."""
-        from advisor.recommend.budget_offers import list_offers_for_design  # slow to import
+        from advisor.recommend.proposals.budget_offers import (
+            list_offers_for_design,  # slow to import
+        )
 
         context = self.recommender.derivation_context
         return list_offers_for_design(self._design, context)

@@ -202,7 +202,7 @@ preferences:
     reason: "nodes follow a demand that peaks at {design.workload.peak_factor} times the usual"
     source: *eks-compute
 
-  # advisor/recommend/demand.py has the rule.
+  # advisor/recommend/ranking/demand.py has the rule.
   - id: node-platform
     when: "!is_imported"
     prefer: design.autoscaling.engine == recommended_autoscaler

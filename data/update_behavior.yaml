@@ -3,7 +3,7 @@
 #
 # fields:   paths, each with everything below it. group_fields are those of a node group.
 # tools:    the row applies only to these.
-# when:     conditions of advisor/update_behavior/conditions.py that must all hold. "not" negates one.
+# when:     conditions of advisor/changes/update_behavior/conditions.py that must all hold. "not" negates one.
 # how:      nothing, in place, rolls, new group, manual or new cluster. For a field outside a node
 #           group, "rolls" concerns the control plane or etcd, "new workers" every node group, and
 #           "new nodes" both.

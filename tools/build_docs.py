@@ -40,7 +40,7 @@ from advisor.rules import Example, Rule, RuleBook, build_rule_environment
 from advisor.rules.environment import RuleEnvironment
 from advisor.rules.packs import CompiledRule, CompiledRuleBundle, RulePack, list_rule_files
 from advisor.rules.rule_file import compile_rule, read_rule
-from advisor.tui.keys import list_key_commands
+from advisor.tui.application.keys import list_key_commands
 from tools.api_reference import render_api_reference
 from tools.checkov_reference import render_checkov_reference
 from tools.cli_reference import render_cli_reference

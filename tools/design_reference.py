@@ -13,9 +13,9 @@ from advisor.decisions import (
     Input,
     registry,
 )
-from advisor.decisions.figures import fill_prices
+from advisor.decisions.lookup.synonyms import QUESTION_SYNONYMS
 from advisor.decisions.options import describe_on_all_platforms
-from advisor.decisions.synonyms import QUESTION_SYNONYMS
+from advisor.decisions.wording.figures import fill_prices
 from advisor.model.base import PATTERN_DESCRIPTIONS
 from advisor.model.markdown import (
     escape_markdown,

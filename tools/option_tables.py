@@ -19,11 +19,11 @@ from advisor import api
 from advisor.catalog import bundled
 from advisor.model.design import Design
 from advisor.recommend import Advice, OptionRow
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.report.wording.scenarios import name_failure
 from advisor.scenarios import ScenarioId
 from advisor.session import Session
-from advisor.tui.outcomes import describe_outcome
+from advisor.tui.rendering.outcomes import describe_outcome
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
 NEEDS: dict[str, Any] = {"pods": 60, "region": "us-east-1"}

@@ -9,7 +9,7 @@ from advisor.addons.entries import precompile_entries
 from advisor.catalog import bundled
 from advisor.formats.eksctl.checks.cel_environment import DECLARED_CHECKS as EKSCTL_CHECKS
 from advisor.formats.kops.checks.cel_environment import DECLARED_CHECKS as KOPS_CHECKS
-from advisor.recommend.preferences import precompile_preferences
+from advisor.recommend.ranking.preferences import precompile_preferences
 from advisor.resources import find_bundled_directory
 from advisor.rules.cache import write_precompiled_rules
 from advisor.rules.engine import build_rule_environment

@@ -29,10 +29,10 @@ from advisor.inputs import InputOptions
 from advisor.report.architecture import build_architecture, render_diagram
 from advisor.report.record import RecordContext, build_decision_record, html
 from advisor.tui import WizardContext
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.rendering.theme import DARK
 from advisor.tui.screens.design import DesignScreen
-from advisor.tui.startup import prepare_wizard
-from advisor.tui.theme import DARK
 from tools.wizard_screen import wait_until_idle
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"

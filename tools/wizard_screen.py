@@ -16,7 +16,7 @@ from textual.app import App
 from textual.message_pump import MessagePump
 from textual.pilot import Pilot
 
-from advisor.tui.background import BackgroundSearch
+from advisor.tui.threads.background import BackgroundSearch
 
 _POLL_SECONDS: Final = 0.01
 _TIMEOUT_SECONDS: Final = 180

@@ -16,10 +16,10 @@ from advisor import decisions
 from advisor.decisions.company_notation import format_roles
 from advisor.errors import DocumentError
 from advisor.model import paths
-from advisor.model.company import Oidc
 from advisor.model.design import Design
-from advisor.model.frameworks import FRAMEWORKS_FIELD
-from advisor.model.tags import require_valid_tags
+from advisor.model.needs.frameworks import FRAMEWORKS_FIELD
+from advisor.model.sections.company import Oidc
+from advisor.model.values.tags import require_valid_tags
 from advisor.model.vocabulary import Environment, Framework, UserAuthentication
 from advisor.store.defaults import Tree, read_defaults_files
 from advisor.store.files import format_path

@@ -20,10 +20,10 @@ from advisor.errors import (
 )
 from advisor.evaluate import Evaluation, evaluate
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.model.frameworks import FRAMEWORKS_FIELD
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.needs.frameworks import FRAMEWORKS_FIELD
+from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.vocabulary import Environment, Framework
 from advisor.rules import RuleBook, build_rule_environment
 from advisor.rules.packs import find_installed_packs, find_packs_under

@@ -25,8 +25,8 @@ from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.gaps import Gap
-from advisor.plan.usage import USAGE_FIELDS, get_usage
-from advisor.plan.workloads import SIZES, apply_workload_profile
+from advisor.plan.pods.workloads import SIZES, apply_workload_profile
+from advisor.plan.traffic.usage import USAGE_FIELDS, get_usage
 
 _USAGE_NAMES = frozenset(f"workload.{name}" for name in USAGE_FIELDS)
 

@@ -65,7 +65,7 @@ def size_for_workload(design: Design, catalog: Catalog) -> Design:
     Raises:
         UnschedulableWorkloadError: No node group on the design's platform can run a workload.
     """
-    from advisor.plan.node_pools import apply_launched_counts
+    from advisor.plan.karpenter.node_pools import apply_launched_counts
     from advisor.recommend.stages.subnets import choose_subnets
     from advisor.sizing.counts import grow_node_groups
     from advisor.sizing.missing_groups import add_missing_node_groups  # slow to import

@@ -18,7 +18,7 @@ from advisor.explore.derived_designs import derive_platform_fronts
 from advisor.explore.platforms import derive_with_answer
 from advisor.explore.variable_settings import ALL_SETTINGS
 from advisor.model.design import Design, is_imported
-from advisor.recommend.given import follows_from_answers
+from advisor.recommend.answers.given import follows_from_answers
 from advisor.savings import SavingsList
 from advisor.savings.saving import MACHINES
 from advisor.store.designs import DesignStore, SavedDesignFile

@@ -13,18 +13,18 @@ from advisor.actions.partial_fixes import get_node_group
 from advisor.changes import Loss, LossKind, describe_losses
 from advisor.changes.guards.network import list_disabled_vpc_dns
 from advisor.changes.transition import Transition
-from advisor.errors import NotFoundError
-from advisor.evaluate import Evaluation, compute_fix_changes
-from advisor.model.design import Design, is_imported
-from advisor.rules import BROKEN_RULE, RuleBook
-from advisor.scenarios import ScenarioChange
-from advisor.update_behavior import (
+from advisor.changes.update_behavior import (
     AUTH_MODE_MIGRATION_REASON,
     IRREVERSIBLE_FIELDS,
     FieldUpdate,
     UpdateBehavior,
     restrict_changes_for_running_cluster,
 )
+from advisor.errors import NotFoundError
+from advisor.evaluate import Evaluation, compute_fix_changes
+from advisor.model.design import Design, is_imported
+from advisor.rules import BROKEN_RULE, RuleBook
+from advisor.scenarios import ScenarioChange
 from advisor.versions import parse_major_minor
 
 NEEDS_MANUAL_DECISION: Final = "this finding requires a manual decision"

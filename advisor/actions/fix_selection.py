@@ -26,19 +26,19 @@ from advisor.actions.partial_fixes import (
 from advisor.catalog import Catalog
 from advisor.changes import Assessment, Loss, assess
 from advisor.changes.transition import Transition
-from advisor.errors import AdvisorError
-from advisor.evaluate import Evaluation, check_design_transition
-from advisor.model import paths
-from advisor.model.changes import Changes, apply_changes
-from advisor.model.design import Design, is_imported
-from advisor.rules import BROKEN_RULE, Finding, RuleBook, Severity
-from advisor.update_behavior import (
+from advisor.changes.update_behavior import (
     AUTH_MODE,
     AUTH_MODE_MIGRATION_REASON,
     FieldUpdate,
     UpdateBehavior,
     skips_auth_mode_migration,
 )
+from advisor.errors import AdvisorError
+from advisor.evaluate import Evaluation, check_design_transition
+from advisor.model import paths
+from advisor.model.changes import Changes, apply_changes
+from advisor.model.design import Design, is_imported
+from advisor.rules import BROKEN_RULE, Finding, RuleBook, Severity
 
 _MAX_COST_INCREASE_RATIO: Final = Decimal("0.1")
 """The maximum total cost increase from fixes that were not requested by rule ID."""

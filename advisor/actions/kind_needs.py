@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from advisor.model.design import Design
-from advisor.model.open_needs import OpenNeed, OpenNeedKind
+from advisor.model.needs.open_needs import OpenNeed, OpenNeedKind
+from advisor.model.queries.workload_kinds import list_kinds, list_shapes_of_kind
 from advisor.model.vocabulary import NODE_POOL_KINDS, WorkloadKind
-from advisor.model.workload_kinds import list_kinds, list_shapes_of_kind
 
 
 def iter_kind_needs(design: Design) -> Iterator[OpenNeed]:

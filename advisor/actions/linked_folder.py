@@ -9,8 +9,8 @@ from typing import Final, NamedTuple
 from advisor.errors import AdvisorError
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.design import Design
-from advisor.model.document import read_design
-from advisor.model.folder_design import is_same_cluster, list_different_fields
+from advisor.model.documents.document import read_design
+from advisor.model.documents.folder_design import is_same_cluster, list_different_fields
 from advisor.store.designs import DesignStore, SavedDesignFile
 from advisor.store.files import format_path
 from advisor.store.records import EXPORT_RECORD, read_record, write_record

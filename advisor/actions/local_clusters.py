@@ -14,7 +14,7 @@ from advisor.errors import AdvisorError
 from advisor.formats.deployments import SAMPLE_FOLDERS
 from advisor.inputs import InputOptions, LoadedDesign, ResolvedInput, resolve, split_clusters
 from advisor.inputs.discovery import NoClusterFilesError
-from advisor.model.unknown_inputs import qualify_name
+from advisor.model.imported.unknown_inputs import qualify_name
 
 _MAX_CLUSTERS: Final = 50
 

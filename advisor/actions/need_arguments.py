@@ -8,9 +8,9 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Final, ParamSpec, TypeVar
 
-from advisor.decisions.need import Need, Parts
-from advisor.decisions.needs import NEEDS
-from advisor.model.need_form import AnyOf, Number, OneOf, Scenarios, Switch
+from advisor.decisions.needs.declarations import NEEDS
+from advisor.decisions.needs.need import Need, Parts
+from advisor.model.needs.need_form import AnyOf, Number, OneOf, Scenarios, Switch
 
 _Arguments = ParamSpec("_Arguments")
 _Result = TypeVar("_Result")

@@ -17,19 +17,19 @@ from advisor.actions.requirements import (
     load_workload,
 )
 from advisor.catalog import Catalog
-from advisor.decisions.needs import parse_needs
+from advisor.decisions.needs.declarations import parse_needs
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.explore import SearchContext
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.design import Design
-from advisor.model.open_needs import OpenNeed
-from advisor.plan.address_table import build_address_table
-from advisor.recommend.budget_offers import Offer
+from advisor.model.needs.open_needs import OpenNeed
+from advisor.plan.addresses.table import build_address_table
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.nodes import find_type_without_addresses
-from advisor.recommend.proposals import DesignRequirements, Proposal, Proposals, propose
-from advisor.recommend.shortlist import select_shortlist
+from advisor.recommend.derivation.nodes import find_type_without_addresses
+from advisor.recommend.proposals.budget_offers import Offer
+from advisor.recommend.proposals.proposing import DesignRequirements, Proposal, Proposals, propose
+from advisor.recommend.proposals.shortlist import select_shortlist
 from advisor.session import apply_changes
 from advisor.store.files import validate_design_name
 

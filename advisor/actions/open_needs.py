@@ -12,11 +12,11 @@ from advisor.actions.regulated_needs import iter_regulated_needs
 from advisor.durations import format_duration
 from advisor.evaluate import Evaluation
 from advisor.formats.workloads import WorkloadTotals
-from advisor.model.open_needs import OpenNeed, OpenNeedKind
-from advisor.model.shapes import HARDWARE_PODS, PodShape, find_disk_of_all_pods
-from advisor.plan.simulation import iter_unsimulated_needs
+from advisor.model.needs.open_needs import OpenNeed, OpenNeedKind
+from advisor.model.sections.shapes import HARDWARE_PODS, PodShape, find_disk_of_all_pods
+from advisor.plan.placement.simulation import iter_unsimulated_needs
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.proposals import Proposals
+from advisor.recommend.proposals.proposing import Proposals
 from advisor.scenarios.unprotected import UnprotectedWorkload
 
 

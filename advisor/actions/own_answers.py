@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from advisor.decisions.field_titles import generalize_path
+from advisor.decisions.wording.field_titles import generalize_path
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import SPOT_SHARE

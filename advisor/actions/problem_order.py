@@ -10,11 +10,11 @@ from enum import IntEnum
 from typing import Final, NamedTuple
 
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design, is_imported
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import Environment
 from advisor.plan import has_known_instances
-from advisor.plan.applications import CLUSTER_DNS
+from advisor.plan.pods.applications import CLUSTER_DNS
 from advisor.rules import Finding, Findings, Severity
 from advisor.scenarios import (
     Outcome,

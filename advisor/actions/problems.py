@@ -21,6 +21,7 @@ from advisor.actions.repair import FixProposer, Repair
 from advisor.changes import Loss, list_losses
 from advisor.changes.edit_facts import InspectEdit
 from advisor.changes.guards import build_transition
+from advisor.changes.update_behavior import FieldUpdate
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import is_field, list_given_fields
@@ -29,7 +30,6 @@ from advisor.rules import Finding, Findings
 from advisor.rules.architecture import ENVIRONMENT_PATH
 from advisor.savings import Saving, SavingKind, SavingsList
 from advisor.session import ChangeEffect, Changes, Session, apply_changes, compute_effect
-from advisor.update_behavior import FieldUpdate
 
 if TYPE_CHECKING:
     from advisor.actions.outages import Outage

@@ -11,18 +11,18 @@ from advisor.actions.context import Context, StrPath, path_list
 from advisor.actions.need_arguments import document_needs
 from advisor.actions.open_needs import list_open_needs
 from advisor.actions.requirements import convert_needs, load_workload
-from advisor.decisions.needs import parse_needs
+from advisor.decisions.needs.declarations import parse_needs
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.infrastructure import Placement
-from advisor.model.open_needs import OpenNeed
+from advisor.model.needs.open_needs import OpenNeed
+from advisor.model.sections.infrastructure import Placement
 from advisor.plan.resources import HOURS_PER_WEEK
-from advisor.recommend import proposals
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.needs import complete_goals
-from advisor.recommend.proposals import DesignRequirements, Proposals
-from advisor.recommend.titles import LEAN, RECOMMENDED
+from advisor.recommend.proposals import proposing as proposals
+from advisor.recommend.proposals.proposing import DesignRequirements, Proposals
+from advisor.recommend.proposals.titles import LEAN, RECOMMENDED
 from advisor.store.designs import DesignStore, SavedDesignFile
 
 if TYPE_CHECKING:

@@ -12,17 +12,18 @@ from typing import Any, Final, NamedTuple
 from advisor import decisions
 from advisor.actions.loading.cluster import Cluster
 from advisor.catalog import Catalog
-from advisor.decisions import Decision, Input, answer_hints
-from advisor.decisions.company import ROLES, TAGS
-from advisor.decisions.offers import requires_self_managed
-from advisor.decisions.question_names import find_question
-from advisor.decisions.typed_values import (
+from advisor.decisions import Decision, Input
+from advisor.decisions.lookup import answer_hints
+from advisor.decisions.lookup.question_names import find_question
+from advisor.decisions.lookup.typed_values import (
     InvalidValueError,
     format_answer,
     parse_file_value,
     parse_flow_yaml,
 )
-from advisor.decisions.unmodeled_topics import reject_unmodeled_topic
+from advisor.decisions.lookup.unmodeled_topics import reject_unmodeled_topic
+from advisor.decisions.offers import requires_self_managed
+from advisor.decisions.questions.company import ROLES, TAGS
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.inputs import InputKind
 from advisor.model import paths
@@ -33,13 +34,13 @@ from advisor.model.derived_fields import (
     record_given_fields,
 )
 from advisor.model.design import Design
+from advisor.model.documents.validation_errors import InvalidDesign
 from advisor.model.gaps import Gap
 from advisor.model.text import printable
-from advisor.model.validation_errors import InvalidDesign
 from advisor.model.vocabulary import Tool
 from advisor.recommend import Accepted, Advice, Departure
-from advisor.recommend.answers import get_question
-from advisor.recommend.given import BUDGET, follows_from_answers
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.answers.given import BUDGET, follows_from_answers
 from advisor.session import Session
 from advisor.sizing.pod_groups import GENERAL_GROUP
 

@@ -22,7 +22,7 @@ from advisor.billing.statement import BillError, Statement
 from advisor.cost import Bill
 from advisor.errors import AdvisorError
 from advisor.model import paths
-from advisor.model.document import edit_document
+from advisor.model.documents.document import edit_document
 from advisor.store.designs import DesignStore, SavedDesignFile
 from advisor.store.files import format_path, read_file
 

@@ -16,7 +16,7 @@ from advisor.errors import (
     NotFoundError,
     did_you_mean,
 )
-from advisor.model.infrastructure import Placement
+from advisor.model.sections.infrastructure import Placement
 from advisor.store.designs import DesignStore
 from advisor.store.files import SETTINGS_FILE
 from advisor.store.prices import load_price_catalog

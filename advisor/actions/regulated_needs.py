@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from advisor.decisions.geographies import is_abroad
+from advisor.decisions.patches.geographies import is_abroad
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
-from advisor.model.open_needs import OpenNeed, OpenNeedKind
-from advisor.plan.replication import backup_regions, list_additional_cluster_regions
+from advisor.model.imported.assumed_fields import is_stand_in
+from advisor.model.needs.open_needs import OpenNeed, OpenNeedKind
+from advisor.plan.traffic.replication import backup_regions, list_additional_cluster_regions
 
 
 def iter_regulated_needs(evaluation: Evaluation) -> Iterator[OpenNeed]:

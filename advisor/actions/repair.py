@@ -19,20 +19,20 @@ from advisor.actions.partial_fixes import (
 from advisor.changes import Assessment, Loss, assess, list_losses
 from advisor.changes.edit_facts import InspectEdit
 from advisor.changes.transition import Transition
-from advisor.cost.estimate import Bill
-from advisor.cost.scaling_range import estimate_bill_at_maximum
-from advisor.evaluate import Evaluation
-from advisor.model import paths
-from advisor.model.assumed_fields import Certainty, is_assumed, knowledge
-from advisor.model.design import Design
-from advisor.rules import Finding, RuleBook, Severity
-from advisor.session import ChangeEffect, Changes, Session, apply_changes, compute_effect
-from advisor.update_behavior import (
+from advisor.changes.update_behavior import (
     AUTH_MODE,
     FieldUpdate,
     UpdateBehavior,
     classify_field,
 )
+from advisor.cost.estimate import Bill
+from advisor.cost.scaling_range import estimate_bill_at_maximum
+from advisor.evaluate import Evaluation
+from advisor.model import paths
+from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import Certainty, is_assumed, knowledge
+from advisor.rules import Finding, RuleBook, Severity
+from advisor.session import ChangeEffect, Changes, Session, apply_changes, compute_effect
 
 
 class FixFieldChange(NamedTuple):

@@ -8,15 +8,15 @@ from typing import Any, BinaryIO, Final
 
 from advisor.actions.loading.workload import workload_from_totals, workload_requirements
 from advisor.catalog import Catalog
-from advisor.decisions.need import Need
-from advisor.decisions.needs import NEEDS
+from advisor.decisions.needs.declarations import NEEDS
+from advisor.decisions.needs.need import Need
 from advisor.errors import AdvisorError
 from advisor.formats.workloads import WorkloadTotals
-from advisor.model.first_needs import DEFAULT_PODS, MOST_PODS
+from advisor.model.needs.first_needs import DEFAULT_PODS, MOST_PODS
 from advisor.model.text import printable
 from advisor.model.vocabulary import ScenarioId, ZoneLossCapacity
 from advisor.plan.resources import HOURS_PER_WEEK
-from advisor.recommend.estimates import estimate_requests
+from advisor.recommend.answers.estimates import estimate_requests
 from advisor.recommend.needs import (
     DesignRequirements,
     PodRequests,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from advisor.actions.designs import copy_design, find_unused_name, validate_new_name
-from advisor.model.comments import write_keeping_comments
+from advisor.model.documents.comments import write_keeping_comments
 from advisor.store.designs import DesignStore, NameTaken, SavedDesignFile, parse_saved_design
 from advisor.store.files import append_name_suffix, is_path, validate_design_name
 from advisor.store.records import WRITE_BACK_RECORD, read_record, write_record

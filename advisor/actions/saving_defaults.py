@@ -7,14 +7,14 @@ from functools import partial
 from typing import Any
 
 from advisor.actions.company_defaults import FIELDS_OF_ONE_ACCOUNT, OIDC, TAGS
-from advisor.decisions.company import uses_oidc
+from advisor.decisions.questions.company import uses_oidc
 from advisor.errors import AdvisorError
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.model.document import to_unvalidated_value
-from advisor.model.environment_tags import names_environment
-from advisor.model.frameworks import FRAMEWORKS_FIELD
+from advisor.model.documents.document import to_unvalidated_value
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.needs.frameworks import FRAMEWORKS_FIELD
+from advisor.model.values.environment_tags import names_environment
 from advisor.store.defaults import USER_FILE, Tree, update_user_defaults
 from advisor.store.designs import DesignStore
 from advisor.store.files import format_path

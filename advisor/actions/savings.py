@@ -17,10 +17,10 @@ from advisor.actions.fix.advise import advise_edit, needs_migration, open_tool_f
 from advisor.actions.loading.cluster import Cluster
 from advisor.changes import LossKind
 from advisor.changes.amounts import compute_saved_amount
-from advisor.decisions.field_titles import name_field
+from advisor.decisions.wording.field_titles import name_field
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.model.design import Design, is_imported
-from advisor.model.design_merge import merge_designs
+from advisor.model.documents.design_merge import merge_designs
 from advisor.model.paths import get_plain
 from advisor.model.text import printable
 from advisor.savings import Saving, SavingKind, SavingsList

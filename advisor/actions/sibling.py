@@ -16,18 +16,18 @@ from advisor.actions.company_defaults import (
 from advisor.decisions import Decision
 from advisor.errors import AdvisorError
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in
-from advisor.model.company import Oidc
 from advisor.model.design import Design
-from advisor.model.environment_tags import names_environment, rename_environment
-from advisor.model.siblings import get_family_name
+from advisor.model.imported.assumed_fields import is_stand_in
+from advisor.model.queries.siblings import get_family_name
+from advisor.model.sections.company import Oidc
 from advisor.model.text import printable
+from advisor.model.values.environment_tags import names_environment, rename_environment
 from advisor.model.vocabulary import Environment
-from advisor.plan.required_sizes import is_workload_assumed
+from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.recommend import Recommender
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.sibling import derive_sibling
+from advisor.recommend.proposals.sibling import derive_sibling
 from advisor.store.designs import DesignStore
 from advisor.store.files import append_name_suffix
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool, Taint
-from advisor.model.labels import SYSTEM_TAINT, is_valid_label_key, is_valid_label_value
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.sections.infrastructure import NodePool, Taint
+from advisor.model.values.labels import SYSTEM_TAINT, is_valid_label_key, is_valid_label_value
 from advisor.model.vocabulary import (
     ImageFamily,
     KarpenterHost,

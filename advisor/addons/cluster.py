@@ -12,11 +12,12 @@ from advisor.addons.ingress import IngressFacts
 from advisor.addons.mesh import installs_ambient_mesh
 from advisor.addons.tags import escape_efs_tags, join_tags, select_tags_for_unquoted_flag
 from advisor.addons.target import Credentials
-from advisor.model.cidrs import find_overlap
 from advisor.model.design import Design
-from advisor.model.existing_egress import resolve_nat_mode
-from advisor.model.labels import SYSTEM_LABEL
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.existing_egress import resolve_nat_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.queries.workload_kinds import are_jobs_annotated, list_kinds
+from advisor.model.values.cidrs import find_overlap
+from advisor.model.values.labels import SYSTEM_LABEL
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     Alert,
@@ -30,7 +31,6 @@ from advisor.model.vocabulary import (
     RegionMode,
     WorkloadKind,
 )
-from advisor.model.workload_kinds import are_jobs_annotated, list_kinds
 from advisor.versions import parse_major_minor
 
 ANSWER_FIELDS: Final = {

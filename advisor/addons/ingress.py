@@ -10,11 +10,11 @@ from advisor.addons import nlb_settings
 from advisor.addons.nlb_settings import ClientIp, Setting
 from advisor.addons.protections import Protections, build_attributes, select_protections
 from advisor.addons.target import Distribution, Target
-from advisor.model import ingress_traffic
 from advisor.model.derived_fields import digest_value
 from advisor.model.design import Design
-from advisor.model.ingress_traffic import INTERNAL_GATEWAY
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries import ingress_traffic
+from advisor.model.queries.ingress_traffic import INTERNAL_GATEWAY
+from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.vocabulary import (
     Cni,
     IngressController,

@@ -14,7 +14,7 @@ from enum import StrEnum
 from typing import Final
 
 from advisor.model.design import Design
-from advisor.model.ingress_traffic import has_both_schemes, has_traffic_answers
+from advisor.model.queries.ingress_traffic import has_both_schemes, has_traffic_answers
 from advisor.model.vocabulary import (
     IngressController,
     IpFamily,

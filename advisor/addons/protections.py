@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from typing import Final
 
 from advisor.addons.nlb_settings import has_legacy_load_balancer
-from advisor.model import protections
 from advisor.model.design import Design
+from advisor.model.queries import protections
 
 WEB_ACL_ARN: Final = "WEB_ACL_ARN"
 ACCESS_LOG_BUCKET: Final = "ACCESS_LOG_BUCKET"

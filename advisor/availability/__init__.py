@@ -38,7 +38,7 @@ from advisor.availability.persistent_data import VolumeClass, Volumes, estimate_
 from advisor.availability.service_levels import Sla, slas
 from advisor.availability.serving import estimate_workload_downtime
 from advisor.availability.zone_losses import ZoneOutageTable, zone_losses
-from advisor.model.quorum import quorum
+from advisor.model.values.quorum import quorum
 
 __all__ = [
     "MINUTES_PER_YEAR",

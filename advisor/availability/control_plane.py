@@ -17,7 +17,7 @@ from advisor.availability.estimate import MINUTES_PER_YEAR, DowntimeBreakdown
 from advisor.availability.parameters import Parameters, load_availability_data
 from advisor.availability.scenario import Scenario
 from advisor.errors import AdvisorError
-from advisor.model.quorum import quorum
+from advisor.model.values.quorum import quorum
 
 # Closed-form quorum model. AZs fail completely and independently, and members in the healthy AZs
 # fail independently. Members are interchangeable, so AZ states that leave the same number of

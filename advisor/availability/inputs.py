@@ -21,9 +21,9 @@ from advisor.availability.peak_capacity import CpuAndMemory, NodeScaling, Worker
 from advisor.availability.persistent_data import VolumeClass, Volumes
 from advisor.catalog import Catalog
 from advisor.model.design import Design, Upgrades
-from advisor.model.existing_egress import resolve_nat_mode
-from advisor.model.infrastructure import NodePool
-from advisor.model.shapes import PodShape
+from advisor.model.queries.existing_egress import resolve_nat_mode
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.sections.shapes import PodShape
 from advisor.model.vocabulary import (
     ControlPlaneTier,
     LoadBalancerKind,
@@ -36,25 +36,25 @@ from advisor.model.vocabulary import (
     UpgradeStrategy,
     VolumeType,
 )
-from advisor.plan.allocatable import compute_node_capacity
-from advisor.plan.applications import ApplicationModel, list_applications
-from advisor.plan.endpoints import can_join_without_nat
+from advisor.plan.capacity.allocatable import compute_node_capacity
+from advisor.plan.components.worker_nodes import select_fargate_pod_size
 from advisor.plan.facts import max_pods
-from advisor.plan.failover import DataCopy, TrafficSwitch, plan_failover
 from advisor.plan.layout import control_plane_zones, count_per_zone, etcd_zones, pool_zones
-from advisor.plan.node_groups import expand_pool
-from advisor.plan.nodes import select_fargate_pod_size
-from advisor.plan.pod_sets import compute_peak_requests, count_peak_replicas
+from advisor.plan.network.endpoints import can_join_without_nat
+from advisor.plan.network.worker_subnets import list_load_balancer_zones
+from advisor.plan.nodes.node_groups import expand_pool
+from advisor.plan.nodes.zone_capacity import loses_autoscaler
+from advisor.plan.pods.applications import ApplicationModel, list_applications
+from advisor.plan.pods.pod_sets import compute_peak_requests, count_peak_replicas
 from advisor.plan.provisioning import (
     get_effective_nat_mode,
     nat_zones,
     uses_existing_nat_gateway,
     uses_single_nat_gateway,
 )
-from advisor.plan.standby import is_standby_smaller
-from advisor.plan.traffic import worker_zones
-from advisor.plan.worker_subnets import list_load_balancer_zones
-from advisor.plan.zone_capacity import loses_autoscaler
+from advisor.plan.regions.failover import DataCopy, TrafficSwitch, plan_failover
+from advisor.plan.regions.standby import is_standby_smaller
+from advisor.plan.traffic.data_transfer import worker_zones
 from advisor.scheduling import tolerates
 
 _NAT = {

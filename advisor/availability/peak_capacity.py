@@ -11,7 +11,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from advisor.errors import AdvisorError
-from advisor.plan.node_groups import NodeGroup
+from advisor.plan.nodes.node_groups import NodeGroup
 
 Shares = tuple[float, ...]
 """Fractions of peak demand, one for each requested resource."""

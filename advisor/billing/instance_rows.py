@@ -9,7 +9,7 @@ from advisor.cost import Bill, Line
 from advisor.cost.charges import Charge
 from advisor.model.design import Design
 from advisor.model.gaps import GapKind
-from advisor.plan.node_groups import launches_for_pods
+from advisor.plan.nodes.node_groups import launches_for_pods
 
 ON_DEMAND: Final = "instances"
 SPOT: Final = "spot-instances"

@@ -14,8 +14,8 @@ from advisor.billing.reconciliation import (
     sum_line_quantities,
 )
 from advisor.cost import Bill
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 
 Usage = Mapping[str, float]
 """Values by the names that ``cost --assume`` takes."""

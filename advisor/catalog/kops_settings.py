@@ -6,7 +6,7 @@ import json
 from functools import cache
 from typing import Any, NamedTuple
 
-from advisor.model.assumed_fields import is_path_prefix, split_field_path
+from advisor.model.imported.assumed_fields import is_path_prefix, split_field_path
 from advisor.resources import find_bundled_directory
 from advisor.versions import parse_major_minor
 

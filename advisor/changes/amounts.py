@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from advisor.cost.assumed_usage import sum_assumed_costs, sum_assumed_usage
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_stand_in
 
 
 class SavedAmount(NamedTuple):

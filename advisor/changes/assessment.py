@@ -16,12 +16,12 @@ from advisor.changes.guards import build_transition, run_guards
 from advisor.changes.losses import Loss
 from advisor.changes.scheduling_check import SchedulingCheck
 from advisor.changes.transition import Transition
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.evaluate import Evaluation
 from advisor.model.changes import Changes, apply_changes
 from advisor.model.design import Design, is_imported
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, list_regressions
-from advisor.update_behavior import UpdateBehavior
 
 FollowEdit = Callable[[Changes], Design]
 """Returns a design with some changes, and with the nodes that it then needs."""

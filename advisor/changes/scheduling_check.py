@@ -8,8 +8,8 @@ from functools import cached_property
 from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler
-from advisor.plan.node_templates import build_node_templates
-from advisor.plan.simulation import Size, build_scheduling_model, simulate_model
+from advisor.plan.capacity.node_templates import build_node_templates
+from advisor.plan.placement.simulation import Size, build_scheduling_model, simulate_model
 from advisor.scheduling import NodeTemplate
 from advisor.scheduling.eligibility import iter_label_requirements
 

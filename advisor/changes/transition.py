@@ -11,12 +11,7 @@ from pydantic import BaseModel
 
 from advisor.catalog import Catalog, InstanceType
 from advisor.changes.edit_facts import EditFacts
-from advisor.model.assumed_fields import is_assumed
-from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_karpenter
-from advisor.model.vocabulary import PoolKind
-from advisor.update_behavior import (
+from advisor.changes.update_behavior import (
     FieldUpdate,
     UpdateBehavior,
     choose_most_disruptive,
@@ -24,6 +19,11 @@ from advisor.update_behavior import (
     classify_node_replacement,
     is_moved_by_zones,
 )
+from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.vocabulary import PoolKind
 
 _NOT_COMPARED: Final = frozenset({"origin", "workload", "goals", "assumptions", "nodes.pools"})
 """These are large and configure nothing. Node groups are compared separately."""

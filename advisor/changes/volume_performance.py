@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.model.infrastructure import Volume
+from advisor.model.sections.infrastructure import Volume
 from advisor.model.vocabulary import VolumeType
 
 # Amazon EBS User Guide, General Purpose SSD and Provisioned IOPS SSD volumes.

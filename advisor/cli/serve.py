@@ -8,8 +8,8 @@ import click
 
 from advisor.actions.input_spec import INPUTS_BY_USE_CASE
 from advisor.cli.common import CommonOptions, cluster_options
+from advisor.cli.creating.open import require_design
 from advisor.cli.extras import format_install_command
-from advisor.cli.open import require_design
 from advisor.cli.options import DESIGN
 from advisor.cli.output import (
     print_status,

@@ -13,9 +13,9 @@ def explain_unknown_option(error: click.NoSuchOption, arguments: Sequence[str]) 
     context, option = error.ctx, error.option_name
     if context is None or context.command.name not in ("ask", "propose") or option[:2] != "--":
         return error
-    from advisor.decisions.answer_hints import find_closest_questions, format_questions
-    from advisor.decisions.needs import NEEDS
-    from advisor.decisions.question_names import find_question
+    from advisor.decisions.lookup.answer_hints import find_closest_questions, format_questions
+    from advisor.decisions.lookup.question_names import find_question
+    from advisor.decisions.needs.declarations import NEEDS
     from advisor.errors import find_misspelled_name
     from advisor.model.text import printable
 

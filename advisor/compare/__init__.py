@@ -11,13 +11,17 @@ from typing import Any, Final, NamedTuple
 
 from advisor import decisions
 from advisor.availability import DowntimeBreakdown, DowntimeRange
+from advisor.changes.update_behavior import (
+    UpdateBehavior,
+    choose_most_disruptive,
+    get_update_behavior,
+    is_irreversible,
+)
 from advisor.cost import Category
 from advisor.cost.parts import CostPart, split_costs
 from advisor.decisions import Decision, Step
 from advisor.evaluate import Evaluation, check_design_transition
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in
-from advisor.model.company import COMPANY_FIELDS
 from advisor.model.derived_fields import (
     NODE_GROUPS,
     format_group_path,
@@ -25,21 +29,17 @@ from advisor.model.derived_fields import (
     list_given_fields,
 )
 from advisor.model.design import Design
-from advisor.model.siblings import are_siblings
-from advisor.model.unknown_inputs import WORKLOAD_SIZE_FIELDS, qualify_answer
+from advisor.model.imported.assumed_fields import is_stand_in
+from advisor.model.imported.unknown_inputs import WORKLOAD_SIZE_FIELDS, qualify_answer
+from advisor.model.queries.siblings import are_siblings
+from advisor.model.queries.zone_goals import CAPACITY_FIELD, get_zone_loss_capacity
+from advisor.model.sections.company import COMPANY_FIELDS
 from advisor.model.vocabulary import PoolKind
-from advisor.model.zone_goals import CAPACITY_FIELD, get_zone_loss_capacity
 from advisor.plan.resources import ResourceKind, ResourceRole
 from advisor.recommend import choose_design
-from advisor.recommend.cost_change import compute_cost_change
+from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.rules import Finding, RuleBook, Severity
 from advisor.scenarios import ScenarioChange, ScenarioResult
-from advisor.update_behavior import (
-    UpdateBehavior,
-    choose_most_disruptive,
-    get_update_behavior,
-    is_irreversible,
-)
 
 _UNKNOWN: Final = "unknown"
 

@@ -10,8 +10,8 @@ from advisor.compare import compute_known_differences
 from advisor.compare.risks import Risks, find_risks, list_own_outages
 from advisor.cost_causes.part_causes import ExplainedPart, explain_parts
 from advisor.evaluate import Evaluation
-from advisor.model.siblings import are_siblings
-from advisor.recommend.cost_change import compute_cost_change
+from advisor.model.queries.siblings import are_siblings
+from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.scenarios import ScenarioResult
 
 _MAX_PARTS_OF_PAIR: Final = 3

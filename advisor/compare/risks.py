@@ -11,11 +11,11 @@ from advisor.cost_causes.causes import Change
 from advisor.cost_causes.instance_causes import PricedInstances
 from advisor.evaluate import Evaluation
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.plan.provisioning import takes_etcd_backups
-from advisor.plan.replication import backup_regions
-from advisor.recommend.capabilities import describe_removed_capabilities
+from advisor.plan.traffic.replication import backup_regions
+from advisor.recommend.ranking.capabilities import describe_removed_capabilities
 from advisor.rules import Severity
 from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult

@@ -11,9 +11,9 @@ from advisor.cost.charges import METRIC_CHARGES, Charge
 from advisor.cost.estimate import USAGE_CHARGES, Bill
 from advisor.cost.lines import CENT, Line
 from advisor.model.design import Design
-from advisor.plan.protections import ACCESS_LOGS, WEB_ACL
+from advisor.plan.components.protections import ACCESS_LOGS, WEB_ACL
 from advisor.plan.resources import ResourceKind, ResourceRole
-from advisor.plan.usage import is_usage_assumed
+from advisor.plan.traffic.usage import is_usage_assumed
 
 _CLIENT_TRAFFIC: Final = ("ingress_gb_month", "egress_gb_month")
 _FIELDS_BY_CHARGE: Final = {

@@ -7,8 +7,8 @@ from typing import Final
 
 from advisor.cost.charges import Category, Charge
 from advisor.cost.lines import Line
-from advisor.plan.operations import CONTROL_PLANE_LOGS
-from advisor.plan.protections import LOG_KEY
+from advisor.plan.components.operations import CONTROL_PLANE_LOGS
+from advisor.plan.components.protections import LOG_KEY
 from advisor.plan.resources import ResourceRole
 
 _BY_CHARGE: Final[Mapping[Charge, str]] = {

@@ -14,8 +14,8 @@ from advisor.addons.target import infer_target
 from advisor.catalog import Catalog, Price, RegionPriceBook
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.existing_egress import resolve_nat_mode
-from advisor.model.team_addons import installs_velero, list_team_addons
+from advisor.model.queries.existing_egress import resolve_nat_mode
+from advisor.model.queries.team_addons import installs_velero, list_team_addons
 from advisor.model.vocabulary import (
     Alerting,
     EksCapability,
@@ -31,17 +31,17 @@ from advisor.model.vocabulary import (
     Tool,
     Tracing,
 )
-from advisor.plan.control_plane import count_noncurrent_days
-from advisor.plan.monitoring import is_metrics_volume_unknown
-from advisor.plan.network import GATEWAY_ENDPOINTS
+from advisor.plan.components.control_plane import count_noncurrent_days
+from advisor.plan.components.monitoring import is_metrics_volume_unknown
+from advisor.plan.network.vpc_resources import GATEWAY_ENDPOINTS
 from advisor.plan.provisioning import (
     count_imported_nat_gateways,
     is_isolated_vpc,
     uses_existing_endpoints,
     uses_existing_nat_gateway,
 )
-from advisor.plan.replication import replicates_etcd_bucket
 from advisor.plan.resources import InstanceSize, Meter, ResourceKind, ResourceRole, Resources
+from advisor.plan.traffic.replication import replicates_etcd_bucket
 
 # One table per field: members of different StrEnums with the same value are equal as keys.
 _UNBILLED_CHOICES: Final[Mapping[str, Mapping[str, tuple[str, str]]]] = {

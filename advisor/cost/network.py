@@ -19,7 +19,7 @@ from advisor.cost.charges import (
 from advisor.cost.compute import PricingContext, describe_running_hours
 from advisor.cost.lines import Factor, Line, price_line, quantity_factor, round_metered_amount
 from advisor.cost.rates import mark_price_assumed, split_across_tiers
-from advisor.plan.network import REGIONAL_NAT
+from advisor.plan.network.vpc_resources import REGIONAL_NAT
 from advisor.plan.resources import (
     BalancerSize,
     EndpointSize,

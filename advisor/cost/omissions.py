@@ -7,13 +7,13 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.cost.unknown_costs import affects_cost
-from advisor.model.assumed_fields import Certainty, knowledge
 from advisor.model.design import Design
 from advisor.model.design_gaps import list_input_gaps, list_recorded_gaps
 from advisor.model.gaps import Gap, GapKind
+from advisor.model.imported.assumed_fields import Certainty, knowledge
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
+from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.plan.provisioning import count_imported_nat_gateways, uses_existing_nat_gateway
-from advisor.plan.required_sizes import is_workload_assumed
 
 _ENGINE_PATH: Final = "autoscaling.engine"
 _DISCOVERY_TAG: Final = "karpenter.sh/discovery"

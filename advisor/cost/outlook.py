@@ -24,14 +24,13 @@ from advisor.cost.scaling_range import (
     estimate_cost_at_peak,
     estimate_scaling_cost_range,
 )
-from advisor.model.assumed_fields import knowledge
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import knowledge
+from advisor.model.queries.zone_goals import get_zone_loss_capacity
 from advisor.model.vocabulary import Logging, SupportType, ZoneLossCapacity
-from advisor.model.zone_goals import get_zone_loss_capacity
-from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
+from advisor.plan.capacity.comparison import ClusterCapacity, compute_cluster_capacity
+from advisor.plan.capacity.required_sizes import must_survive_zone_outage
 from advisor.plan.layout import zones_in_use
-from advisor.plan.replication import list_additional_cluster_regions
-from advisor.plan.required_sizes import must_survive_zone_outage
 from advisor.plan.resources import (
     HOURS_PER_WEEK,
     ClusterSize,
@@ -41,7 +40,8 @@ from advisor.plan.resources import (
     ResourceKind,
     Resources,
 )
-from advisor.plan.usage import get_usage
+from advisor.plan.traffic.replication import list_additional_cluster_regions
+from advisor.plan.traffic.usage import get_usage
 
 # Compare the cost of VPC endpoints with the NAT processing that they would replace.
 

@@ -10,7 +10,7 @@ from advisor.cost.charges import Category, Charge
 from advisor.cost.estimate import Bill
 from advisor.cost.lines import Line
 from advisor.model.design import Design
-from advisor.plan.node_groups import is_reserved_for_addons
+from advisor.plan.nodes.node_groups import is_reserved_for_addons
 
 SYSTEM_NODES: Final = "System nodes"
 OTHER_REGIONS: Final = "Other Regions"

@@ -14,18 +14,22 @@ from advisor.cost.assumptions import apply_cost_assumptions
 from advisor.cost.estimate import Bill, bill
 from advisor.cost.unknown_costs import qualify_costs
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
-from advisor.plan.group_scaling import describe_obstacle, list_unscaled_groups
+from advisor.plan.capacity.required_sizes import is_workload_assumed
+from advisor.plan.components.operations import CONTROL_PLANE_LOGS
+from advisor.plan.karpenter.node_pool_limits import (
+    FALLBACK_TYPE,
+    count_fallback_vcpus,
+    list_node_pool_limits,
+)
+from advisor.plan.karpenter.peak_load import scale_to_peak
+from advisor.plan.karpenter.spare_capacity import plan_spare_capacity
 from advisor.plan.node_facts import lacks_karpenter_node_pools
-from advisor.plan.node_groups import follows_pods, uses_node_pools
-from advisor.plan.node_pool_limits import FALLBACK_TYPE, count_fallback_vcpus, list_node_pool_limits
-from advisor.plan.operations import CONTROL_PLANE_LOGS
-from advisor.plan.peak_load import scale_to_peak
-from advisor.plan.required_sizes import is_workload_assumed
+from advisor.plan.nodes.group_scaling import describe_obstacle, list_unscaled_groups
+from advisor.plan.nodes.node_groups import follows_pods, uses_node_pools
+from advisor.plan.regions.standby import is_standby_smaller
 from advisor.plan.resources import Resource, Resources
-from advisor.plan.spare_capacity import plan_spare_capacity
-from advisor.plan.standby import is_standby_smaller
 
 _NODE_POOL_KINDS = (PoolKind.KARPENTER, PoolKind.AUTO_MODE)
 

@@ -19,9 +19,9 @@ from advisor.cost.assumptions import (
 from advisor.cost.estimate import bill
 from advisor.cost.lines import format_plain_number
 from advisor.cost.scaling_range import estimate_scaling_cost_range
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.plan.usage import USAGE_FIELDS, get_usage, is_usage_assumed
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.plan.traffic.usage import USAGE_FIELDS, get_usage, is_usage_assumed
 
 STATED: Final = "stated"
 """The kind of an assumption whose value is set in the design."""

@@ -12,12 +12,16 @@ from advisor.cost.assumed_usage import is_line_assumed
 from advisor.cost.charges import Category, Charge
 from advisor.cost.estimate import Bill
 from advisor.cost.lines import Line
-from advisor.model.assumed_fields import Certainty, Knowledge, knowledge
 from advisor.model.design import Design
-from advisor.model.unknown_inputs import WORKLOAD_SIZE_FIELDS, list_unknown_fields
-from advisor.model.unseen_resources import LOAD_BALANCERS, WORKLOAD_LOGS, list_unseen_resources
+from advisor.model.imported.assumed_fields import Certainty, Knowledge, knowledge
+from advisor.model.imported.unknown_inputs import WORKLOAD_SIZE_FIELDS, list_unknown_fields
+from advisor.model.imported.unseen_resources import (
+    LOAD_BALANCERS,
+    WORKLOAD_LOGS,
+    list_unseen_resources,
+)
 from advisor.model.vocabulary import PoolKind
-from advisor.plan.protections import LOG_KEY
+from advisor.plan.components.protections import LOG_KEY
 from advisor.plan.resources import ResourceKind, ResourceRole
 
 _VERSION: Final = "kubernetes.version"

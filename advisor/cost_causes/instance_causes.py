@@ -35,12 +35,16 @@ from advisor.cost_causes.causes import (
 )
 from advisor.evaluate import Evaluation
 from advisor.model.vocabulary import NodeAutoscaler, Purchase
-from advisor.plan.capacity import compute_cluster_capacity
+from advisor.plan.capacity.comparison import compute_cluster_capacity
+from advisor.plan.capacity.required_sizes import (
+    is_workload_assumed,
+    must_hold_peak,
+    must_keep_spare_nodes,
+)
+from advisor.plan.capacity.sizing import SizingResult
 from advisor.plan.layout import pool_zones
-from advisor.plan.node_groups import is_reserved_for_addons
-from advisor.plan.required_sizes import is_workload_assumed, must_hold_peak, must_keep_spare_nodes
+from advisor.plan.nodes.node_groups import is_reserved_for_addons
 from advisor.plan.resources import InstanceSize, Resource, ResourceKind
-from advisor.plan.sizing import SizingResult
 
 _MIN_SHARE: Final = 0.25
 """The share of a difference that a factor must account for."""

@@ -26,8 +26,8 @@ from advisor.cost_causes.instance_causes import PricedInstances, find_instance_c
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.model.vocabulary import KarpenterHost, NodeAutoscaler, RegionMode
-from advisor.plan.replication import backup_regions, list_additional_cluster_regions
-from advisor.plan.standby import is_standby_smaller
+from advisor.plan.regions.standby import is_standby_smaller
+from advisor.plan.traffic.replication import backup_regions, list_additional_cluster_regions
 
 COUNTED_CHARGES: Final = frozenset(
     {Charge.NAT_HOURS, Charge.BALANCER_HOURS, Charge.ENDPOINT_HOURS, Charge.PUBLIC_IPV4_HOURS}

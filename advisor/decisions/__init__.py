@@ -8,8 +8,6 @@ changes, so that no single answer leaves the design inconsistent.
 from __future__ import annotations
 
 from advisor.decisions.decision import Decision, Input, Option, Step, StepInfo
-from advisor.decisions.figures import explain
-from advisor.decisions.labels import label
 from advisor.decisions.main_questions import is_architecture_question, is_main_question
 from advisor.decisions.not_asked import NOT_ASKED
 from advisor.decisions.offers import (
@@ -21,7 +19,8 @@ from advisor.decisions.offers import (
     list_wizard_decisions,
 )
 from advisor.decisions.options import options
-from advisor.decisions.region_changes import describe_region_change
+from advisor.decisions.patches.region_changes import describe_region_change
+from advisor.decisions.questions.zone_count import ZONE_COUNT
 from advisor.decisions.registry import (
     STEPS,
     applies_to,
@@ -32,7 +31,8 @@ from advisor.decisions.registry import (
     list_applicable_decisions,
     registry,
 )
-from advisor.decisions.zone_count import ZONE_COUNT
+from advisor.decisions.wording.figures import explain
+from advisor.decisions.wording.labels import label
 
 __all__ = [
     "NOT_ASKED",

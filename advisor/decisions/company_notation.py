@@ -12,11 +12,11 @@ from typing import Final
 
 from advisor.decisions.decision import Value
 from advisor.errors import AdvisorError
-from advisor.model.arns import parse_iam_arn, require_role_arn
 from advisor.model.base import NAMESPACE_PATTERN
-from advisor.model.company import RoleAccess
-from advisor.model.tags import require_valid_tags
+from advisor.model.sections.company import RoleAccess
 from advisor.model.text import printable
+from advisor.model.values.arns import parse_iam_arn, require_role_arn
+from advisor.model.values.tags import require_valid_tags
 from advisor.model.vocabulary import Permissions
 
 _ROLE_FORM: Final = (

@@ -7,7 +7,7 @@ from typing import Final
 from advisor.decisions.decision import Condition
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import Design, cluster_exists
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     Cni,
     IpFamily,

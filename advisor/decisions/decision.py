@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from advisor.decisions.trade_offs import WrittenTradeOff, find_trade_off
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 
 Value = Any
 """A plain value of a field: str, int, float, bool, None, or a list of those."""

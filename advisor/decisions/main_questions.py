@@ -10,10 +10,10 @@ from typing import Final
 
 from advisor.decisions.conditions import has_private_nodes, may_face_internet
 from advisor.decisions.decision import Condition, Decision, always_applies
-from advisor.model.cidrs import contains_cidr
 from advisor.model.design import Design
-from advisor.model.ingress_traffic import list_load_balancer_groups
-from advisor.model.node_zones import count_node_zones
+from advisor.model.queries.ingress_traffic import list_load_balancer_groups
+from advisor.model.queries.node_zones import count_node_zones
+from advisor.model.values.cidrs import contains_cidr
 from advisor.model.vocabulary import LoadBalancerKind, PrivatePath
 
 _HEAVY_POD_TRAFFIC_GB: Final = 2_000

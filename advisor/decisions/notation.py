@@ -11,9 +11,9 @@ from advisor.decisions.company_notation import format_roles, format_tags, parse_
 from advisor.decisions.decision import Input, Value
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
-from advisor.model.infrastructure import Subnet, Taint
-from advisor.model.labels import is_valid_label_key, is_valid_label_value
+from advisor.model.sections.infrastructure import Subnet, Taint
 from advisor.model.text import printable
+from advisor.model.values.labels import is_valid_label_key, is_valid_label_value
 from advisor.model.vocabulary import SubnetRole, TaintEffect
 
 STRUCTURED_INPUTS: Final = frozenset(

@@ -13,8 +13,9 @@ from typing import Final, NamedTuple
 from advisor.catalog import Catalog
 from advisor.decisions.conditions import is_eks
 from advisor.decisions.decision import Decision, Input, Option, Value
-from advisor.decisions.labels import label
 from advisor.decisions.options import describe_options, options
+from advisor.decisions.questions.zone_count import ZONE_COUNT, build_node_zones_patch, choose_zones
+from advisor.decisions.questions.zone_loss_capacity import ZONE_LOSS_CAPACITY
 from advisor.decisions.registry import (
     applies_to,
     are_values_equal,
@@ -22,14 +23,13 @@ from advisor.decisions.registry import (
     find_decision_by_id,
     registry,
 )
-from advisor.decisions.zone_count import ZONE_COUNT, build_node_zones_patch, choose_zones
-from advisor.decisions.zone_loss_capacity import ZONE_LOSS_CAPACITY
+from advisor.decisions.wording.labels import label
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
-from advisor.model.node_zones import count_node_zones, count_zones
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.queries.node_zones import count_node_zones, count_zones
+from advisor.model.queries.zone_goals import get_zone_loss_capacity
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind, Tool
-from advisor.model.zone_goals import get_zone_loss_capacity
 
 _ALWAYS_OFFERED: Final = frozenset({"etcd-topology", "cni"})
 """Architecture questions that are shown even if the design's tool leaves only one answer."""

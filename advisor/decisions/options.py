@@ -11,14 +11,14 @@ from typing import Final
 from advisor.catalog import Catalog
 from advisor.decisions.conditions import keeps_overlay
 from advisor.decisions.decision import Decision, Input, Option, Value, get_platform_key
-from advisor.decisions.figures import explain
-from advisor.decisions.labels import label
-from advisor.decisions.region_changes import list_zone_names
+from advisor.decisions.patches.region_changes import list_zone_names
 from advisor.decisions.registry import are_values_equal, find_node_group
 from advisor.decisions.trade_offs import find_trade_off, list_platform_differences
+from advisor.decisions.wording.figures import explain
+from advisor.decisions.wording.labels import label
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import Tool
 from advisor.versions import is_minor_in_range
 

@@ -12,8 +12,8 @@ from advisor.decisions.conditions import has_private_nodes, is_eks, uses_kops
 from advisor.decisions.decision import Decision, Option
 from advisor.model import paths
 from advisor.model.design import Design, is_imported
-from advisor.model.node_platforms import uses_auto_mode
-from advisor.model.node_zones import count_zones
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.queries.node_zones import count_zones
 from advisor.model.vocabulary import Cni, NatMode, Tool
 
 _ONLY_ZONAL_NAT: Final = (Tool.KOPS, Tool.EKSCTL, Tool.CAPA)

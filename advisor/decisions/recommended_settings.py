@@ -9,11 +9,11 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.decisions.conditions import has_private_nodes, has_vpc_pod_ips, is_eks, uses_kops
-from advisor.decisions.dependent_changes import Patch, merge_unique, patch_all_node_groups
-from advisor.decisions.regulated_settings import build_audit_log_patch
+from advisor.decisions.needs.regulated_settings import build_audit_log_patch
+from advisor.decisions.patches.dependent_changes import Patch, merge_unique, patch_all_node_groups
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
-from advisor.model.node_zones import count_zones
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.queries.node_zones import count_zones
 from advisor.model.vocabulary import (
     Environment,
     LoadBalancerController,

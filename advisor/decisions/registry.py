@@ -6,7 +6,10 @@ import re
 from functools import cache
 from typing import Final
 
-from advisor.decisions import (
+from advisor.decisions.bucket_answers import convert_bucket_answer
+from advisor.decisions.decision import Decision, Input, Option, Step, StepInfo, Value
+from advisor.decisions.needs import declarations as needs
+from advisor.decisions.questions import (
     api_access,
     autoscaling,
     company,
@@ -14,7 +17,6 @@ from advisor.decisions import (
     etcd,
     identity_and_security,
     ingress,
-    needs,
     network,
     node_counts,
     node_identity,
@@ -30,15 +32,13 @@ from advisor.decisions import (
     review,
     storage,
 )
-from advisor.decisions.bucket_answers import convert_bucket_answer
-from advisor.decisions.decision import Decision, Input, Option, Step, StepInfo, Value
 from advisor.errors import NotFoundError
 from advisor.model import paths
 from advisor.model.base import Section
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.queries.zone_goals import CAPACITY_FIELD, get_zone_loss_capacity
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import NODE_POOL_KINDS, PoolKind
-from advisor.model.zone_goals import CAPACITY_FIELD, get_zone_loss_capacity
 
 STEPS: Final[tuple[StepInfo, ...]] = (
     StepInfo(Step.WHAT_FOR, "Requirements", "Availability, budget and workload size."),

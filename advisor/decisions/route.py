@@ -17,10 +17,10 @@ from advisor.decisions.main_questions import (
     has_subnet_outside_primary_cidr,
     has_vpc_id,
 )
-from advisor.model.api_access import has_public_api
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
-from advisor.model.node_zones import count_node_zones
+from advisor.model.queries.api_access import has_public_api
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.queries.node_zones import count_node_zones
 
 
 class RouteScreen(NamedTuple):

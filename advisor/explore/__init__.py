@@ -11,7 +11,7 @@ from advisor.explore.by_platform import (
 )
 from advisor.explore.search import DesignSearch, SearchResult
 from advisor.explore.variable_settings import VariableSetting, list_variable_settings
-from advisor.recommend.objectives import compute_objectives
+from advisor.recommend.ranking.objectives import compute_objectives
 
 __all__ = [
     "DesignSearch",

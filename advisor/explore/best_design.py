@@ -6,8 +6,14 @@ from collections.abc import Mapping
 
 from advisor.evaluate import Evaluation
 from advisor.explore.search import SearchResult
-from advisor.recommend.ordering import Candidate, Objection, build_scope, choose, find_runner_up
-from advisor.recommend.reasons import explain_choice
+from advisor.recommend.ranking.ordering import (
+    Candidate,
+    Objection,
+    build_scope,
+    choose,
+    find_runner_up,
+)
+from advisor.recommend.ranking.reasons import explain_choice
 
 
 def choose_result(

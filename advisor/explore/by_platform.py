@@ -29,7 +29,7 @@ from advisor.model.changes import Changes, apply_changes
 from advisor.model.design import Design
 from advisor.plan import has_known_instances
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.platform_names import get_platform_name
+from advisor.recommend.ranking.platform_names import get_platform_name
 from advisor.rules import RuleBook
 from advisor.savings import SavingsList
 from advisor.scenarios import list_regressions

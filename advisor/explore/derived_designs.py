@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator
 from contextlib import suppress
 
 from advisor.decisions import find_decision_by_path
-from advisor.decisions.field_titles import generalize_path
+from advisor.decisions.wording.field_titles import generalize_path
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.explore.by_platform import PlatformFront, SearchContext, list_new_problem_rules
@@ -16,14 +16,14 @@ from advisor.model import paths
 from advisor.model.derived_fields import list_given_fields, remove_record
 from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler
-from advisor.recommend.alternatives import Alternatives
-from advisor.recommend.answers import get_question, label_answer
+from advisor.recommend.answers.applying import get_question, label_answer
+from advisor.recommend.answers.given import Holder, read_given
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.edit import edit
-from advisor.recommend.given import Holder, read_given
+from advisor.recommend.edits.edit import edit
 from advisor.recommend.layouts import describe_nodes, uses_spot
-from advisor.recommend.ordering import Candidate
-from advisor.recommend.platform_names import EKS, get_platform_name
+from advisor.recommend.proposals.alternatives import Alternatives
+from advisor.recommend.ranking.ordering import Candidate
+from advisor.recommend.ranking.platform_names import EKS, get_platform_name
 from advisor.rules import Severity
 from advisor.savings.saving import MACHINES, SettingChange
 from advisor.sizing.unschedulable import UnschedulableWorkloadError

@@ -11,12 +11,12 @@ from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import list_given_fields, remove_record
 from advisor.model.design import Design
+from advisor.recommend.answers.given import follows_from_answers, read_given
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.edit import edit
-from advisor.recommend.fix_answers import convert_to_answers
-from advisor.recommend.given import follows_from_answers, read_given
+from advisor.recommend.derivation.stored_nodes import hold_stored_nodes
+from advisor.recommend.edits.edit import edit
+from advisor.recommend.edits.fix_answers import convert_to_answers
 from advisor.recommend.layouts import describe_nodes
-from advisor.recommend.stored_nodes import hold_stored_nodes
 from advisor.savings.saving import Candidate, SavingKind, SettingChange, merge_candidates
 from advisor.sizing.pod_groups import GENERAL_GROUP
 

@@ -12,13 +12,13 @@ from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.needs import list_internet_exposures, list_needs
-from advisor.recommend.answers import AnswerContext, get_question
-from advisor.recommend.automatic_fixes import fix_new_problems
-from advisor.recommend.given import follows_from_answers
-from advisor.recommend.platform_names import AUTO_MODE, EKS, KOPS, get_platform_name
+from advisor.recommend.answers.applying import AnswerContext, get_question
+from advisor.recommend.answers.given import follows_from_answers
+from advisor.recommend.derivation.automatic_fixes import fix_new_problems
+from advisor.recommend.ranking.platform_names import AUTO_MODE, EKS, KOPS, get_platform_name
 from advisor.recommend.recommender import Recommender
 from advisor.recommend.stages.node_platform import choose_by_demand
 from advisor.rules import RuleBook

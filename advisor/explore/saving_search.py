@@ -9,8 +9,8 @@ from typing import Final
 from advisor.changes import Assessor
 from advisor.explore.derived_savings import derive_graviton_saving
 from advisor.explore.variable_settings import ALL_SETTINGS, VariableSetting
-from advisor.model.assumed_fields import is_assumed
-from advisor.recommend.given import follows_from_answers
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.recommend.answers.given import follows_from_answers
 from advisor.savings import (
     Candidate,
     SavingKind,

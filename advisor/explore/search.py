@@ -32,7 +32,7 @@ from advisor.explore.tables import SearchTableBuilder
 from advisor.explore.variable_settings import VariableSetting
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.recommend.objectives import compute_objectives
+from advisor.recommend.ranking.objectives import compute_objectives
 from advisor.rules import RuleBook, Severity
 from advisor.savings import Saving
 from advisor.savings.saving import SettingChange

@@ -43,9 +43,9 @@ from advisor.explore.pareto import (
 )
 from advisor.model.design import Design
 from advisor.plan.operational_overhead import PARTS as OWN_WORK
-from advisor.plan.other_regions import plan_all_regions
+from advisor.plan.regions.other_regions import plan_all_regions
 from advisor.plan.resources import Resource, Resources
-from advisor.recommend.objectives import CENTS, round_to_tenths
+from advisor.recommend.ranking.objectives import CENTS, round_to_tenths
 from advisor.rules import Facts, RuleBook
 
 T = TypeVar("T")

@@ -13,13 +13,13 @@ from pydantic import ValidationError
 from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions import Decision, Input
-from advisor.decisions.need_tests import EXPOSURE_FIELDS
+from advisor.decisions.needs.need_tests import EXPOSURE_FIELDS
 from advisor.decisions.options import list_plain_options
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.explore.dependency_tracing import Values
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.team_addons import TEAM
+from advisor.model.queries.team_addons import TEAM
 from advisor.plan.needs import list_internet_exposures
 from advisor.savings.saving import MACHINES
 from advisor.sizing.configurations import PoolConfiguration, list_pool_configurations

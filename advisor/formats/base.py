@@ -19,6 +19,7 @@ from advisor.model.text import printable
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.changes import EditFacts
+    from advisor.changes.update_behavior import UpdateBehavior
     from advisor.formats.coverage import Coverage
     from advisor.formats.editing.node_group_replacement import NodeGroupReplacement
     from advisor.formats.editing.rollout import EditedFiles, Rollout
@@ -27,7 +28,6 @@ if TYPE_CHECKING:
     from advisor.formats.yaml.documents import ParsedDocuments, Tree
     from advisor.formats.yaml.merge import DocumentEdit
     from advisor.model.design import Design
-    from advisor.update_behavior import UpdateBehavior
 
 ReadResult = tuple[dict[str, Any], Sequence["ImportedField"]]
 """A design as a plain tree, and where each of its fields came from."""

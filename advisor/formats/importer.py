@@ -47,14 +47,14 @@ from advisor.formats.importing.unknown_values import (
 from advisor.formats.importing.user_access import remove_stand_ins
 from advisor.formats.input_files import InputFile
 from advisor.formats.yaml.documents import ParsedDocuments, Tree
-from advisor.model.assumed_fields import ANY_LIST_ITEM, Certainty, knowledge
 from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design, Inference
 from advisor.model.design_gaps import add_gaps
 from advisor.model.gaps import Gap
-from advisor.model.infrastructure import MAX_POOLS
+from advisor.model.imported.assumed_fields import ANY_LIST_ITEM, Certainty, knowledge
 from advisor.model.parse import PathPart, raise_document_error
 from advisor.model.paths import parse as parse_path
+from advisor.model.sections.infrastructure import MAX_POOLS
 from advisor.model.text import printable
 from advisor.rules import FILE, Finding, Refusal, Severity, State
 
@@ -332,7 +332,7 @@ def _validate_design(tree: dict[str, Any], readings: list[ImportedField], name: 
 def _build_invalid_design_error(
     tree: dict[str, Any], error: ValidationError, readings: list[ImportedField], name: str
 ) -> DesignError:
-    from advisor.model.validation_errors import (  # needed only for errors
+    from advisor.model.documents.validation_errors import (  # needed only for errors
         InvalidDesign,
         explain_validation_error,
     )
@@ -360,7 +360,7 @@ def _drop_invalid_values(
     misfits: list[Diagnostic],
 ) -> bool:
     """Remove the invalid values from ``tree``. Return False if none could be removed."""
-    from advisor.model.validation_errors import explain_validation_error
+    from advisor.model.documents.validation_errors import explain_validation_error
 
     told = {
         each.path: each.text()
@@ -426,7 +426,7 @@ def _remove_at_path(tree: Any, path: Sequence[PathPart]) -> bool:
 
 
 def _format_field_path(path: Sequence[PathPart]) -> str:
-    from advisor.model.validation_errors import format_path
+    from advisor.model.documents.validation_errors import format_path
 
     return format_path(path)
 

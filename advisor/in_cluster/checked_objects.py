@@ -9,7 +9,7 @@ from advisor.in_cluster.checks.pod_admission import POD_SECURITY_RULE, list_unch
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.exported_objects import IN_EXPORT, join_export
 from advisor.in_cluster.findings import add_object_findings, find_problems
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 from advisor.rules import RuleBook
 
 

@@ -22,8 +22,8 @@ from advisor.in_cluster.software import (
     find_installations,
 )
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import PoolKind
 from advisor.versions import parse_major_minor
 

@@ -40,21 +40,21 @@ from advisor.in_cluster.targets import (
 from advisor.in_cluster.volumes import get_parameters, iter_claims, list_default_classes
 from advisor.in_cluster.webhooks import iter_webhooks
 from advisor.model import paths
-from advisor.model.assumed_fields import Certainty, knowledge, remove_answered_fields
-from advisor.model.declarations import DeclaredAddon, Installer
 from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design, Inference, is_imported
 from advisor.model.design_gaps import add_gaps
 from advisor.model.gaps import Gap, GapKind
-from advisor.model.infrastructure import LoadBalancing
-from advisor.model.position import Position
-from advisor.model.protections import FIELDS_BY_ATTRIBUTE, WAF_FIELD
-from advisor.model.storage_classes import EBS_PROVISIONERS, IN_TREE_PROVISIONER
+from advisor.model.imported.assumed_fields import Certainty, knowledge, remove_answered_fields
+from advisor.model.imported.unread_declarations import list_unread_declarations
+from advisor.model.imported.unseen_resources import LOAD_BALANCER_FIELDS
+from advisor.model.queries.protections import FIELDS_BY_ATTRIBUTE, WAF_FIELD
+from advisor.model.sections.declarations import DeclaredAddon, Installer
+from advisor.model.sections.infrastructure import LoadBalancing
 from advisor.model.text import printable
-from advisor.model.unread_declarations import list_unread_declarations
-from advisor.model.unseen_resources import LOAD_BALANCER_FIELDS
+from advisor.model.values.position import Position
+from advisor.model.values.storage_classes import EBS_PROVISIONERS, IN_TREE_PROVISIONER
 from advisor.model.vocabulary import ApiDns, Tool
-from advisor.plan.device_plugins import identify_plugins
+from advisor.plan.nodes.device_plugins import identify_plugins
 from advisor.plan.presence import ENI_CONFIGS, SOFTWARE_FIELD
 
 _FIELDS_BY_SOFTWARE: Final[dict[str, dict[str, Any]]] = {

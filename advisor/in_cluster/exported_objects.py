@@ -19,9 +19,9 @@ from advisor.formats.objects.gitops import build_release
 from advisor.formats.objects.inventory import ChartRelease, KubernetesObject
 from advisor.in_cluster.cluster import Export, JoinedCluster
 from advisor.model.design import Design, is_imported
-from advisor.model.node_platforms import uses_auto_mode
-from advisor.model.position import Position
-from advisor.plan.namespaces import ENFORCE_LABEL, list_namespace_levels
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.values.position import Position
+from advisor.plan.pods.namespaces import ENFORCE_LABEL, list_namespace_levels
 
 IN_EXPORT: Final = Position("the export")
 """The position of an object that no file states yet."""
@@ -66,7 +66,9 @@ def _describe_target(design: Design) -> Target:
     """The tools of one distribution differ only in what no check of objects reads."""
     target = infer_target(design)
     if target.distribution is Distribution.EKS:
-        from advisor.formats.aws.writing.installation import list_native_addons  # slow to import
+        from advisor.formats.aws.writing.addons.installation import (
+            list_native_addons,  # slow to import
+        )
 
         return target._replace(native=list_native_addons(design))
     if target.distribution is Distribution.KOPS:

@@ -29,8 +29,8 @@ from advisor.in_cluster.checks.storage_parameters import check_storage_parameter
 from advisor.in_cluster.checks.unpriced_load_balancers import check_unpriced_load_balancers
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.problems import Problem
-from advisor.model.position import Position
 from advisor.model.text import printable
+from advisor.model.values.position import Position
 from advisor.rules import FILE, Finding, RuleBook, Severity, State
 from advisor.rules.executable import UNREAD_VALUES
 from advisor.rules.order import sort_findings

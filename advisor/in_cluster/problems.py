@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from advisor.formats.objects.fields import as_text
 from advisor.formats.objects.inventory import KubernetesObject
-from advisor.model.position import Position
 from advisor.model.text import printable
+from advisor.model.values.position import Position
 
 
 class Problem(NamedTuple):

@@ -10,7 +10,7 @@ from typing import Final
 
 from advisor.formats.objects.fields import Object, as_text, get_mapping, get_mappings, has_unknown
 from advisor.in_cluster.load_balancers import LoadBalancer
-from advisor.model.protections import FIELDS_BY_ATTRIBUTE, WAF_FIELD, combine_protections
+from advisor.model.queries.protections import FIELDS_BY_ATTRIBUTE, WAF_FIELD, combine_protections
 from advisor.model.vocabulary import WafMode
 
 _FLAGS: Final = {"true": True, "false": False}

@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from advisor.formats.objects.fields import as_known_text, as_mapping, get_mappings
 from advisor.formats.objects.inventory import ChartRelease, Inventory, KubernetesObject
 from advisor.formats.objects.kept_fields import WORKLOAD_KINDS
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 LOAD_BALANCER_CONTROLLER: Final = "aws-load-balancer-controller"
 CLOUD_CONTROLLER: Final = "aws-cloud-controller-manager"

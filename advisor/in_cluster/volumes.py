@@ -8,7 +8,7 @@ from typing import NamedTuple
 from advisor.formats.objects.fields import Object, as_mapping, as_text, get_mappings
 from advisor.formats.objects.inventory import FieldPath, KubernetesObject
 from advisor.in_cluster.cluster import JoinedCluster
-from advisor.model.storage_classes import (
+from advisor.model.values.storage_classes import (
     CLASS_ANNOTATION,
     DEFAULT_CLASS_ANNOTATIONS,
     EKS_CLASS,

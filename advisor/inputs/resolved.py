@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from advisor.inputs.options import InputOptions
     from advisor.inputs.repository import Repository
     from advisor.model.design import Design
-    from advisor.model.source_location import SourceLocation
+    from advisor.model.sections.source_location import SourceLocation
 
 STDIN: Final = "-"
 """The reference that stands for standard input."""
@@ -177,7 +177,7 @@ class ResolvedInput:
             )
         if self.kind is InputKind.PRESET:
             return presets.load(self.reference)
-        from advisor.model.document import read_design
+        from advisor.model.documents.document import read_design
 
         return read_design(self.data, self.name)
 

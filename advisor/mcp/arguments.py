@@ -18,9 +18,9 @@ from advisor.actions.input_spec import (
     spell_errors,
 )
 from advisor.actions.need_arguments import describe_argument
-from advisor.decisions.need import Need, Parts
-from advisor.decisions.needs import NEEDS
-from advisor.model.need_form import AnyOf, Number, OneOf, Region, Scenarios, Switch
+from advisor.decisions.needs.declarations import NEEDS
+from advisor.decisions.needs.need import Need, Parts
+from advisor.model.needs.need_form import AnyOf, Number, OneOf, Region, Scenarios, Switch
 
 _Response = TypeVar("_Response")
 

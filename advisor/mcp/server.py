@@ -14,7 +14,7 @@ from mcp.types import CallToolResult, TextContent, Tool, ToolAnnotations
 
 from advisor import __version__
 from advisor.actions.input_spec import spell_as_arguments
-from advisor.decisions.unmodeled_topics import find_unmodeled_topic
+from advisor.decisions.lookup.unmodeled_topics import find_unmodeled_topic
 from advisor.errors import (
     AdvisorError,
     did_you_mean,

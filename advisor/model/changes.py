@@ -10,7 +10,7 @@ from pydantic import ValidationError
 from advisor.errors import DesignError
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.validation_errors import InvalidDesign, explain_validation_error
+from advisor.model.documents.validation_errors import InvalidDesign, explain_validation_error
 
 Changes = Mapping[str, Any]
 """A mapping from field paths to new plain values."""

@@ -16,9 +16,9 @@ from pydantic import BaseModel
 from pydantic_core import to_json
 
 from advisor.model import paths
-from advisor.model.company import COMPANY_FIELDS
 from advisor.model.design import Design, Origin
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.company import COMPANY_FIELDS
+from advisor.model.sections.infrastructure import NodePool
 from advisor.patterns import LazyPattern
 
 NODE_GROUPS: Final = "nodes.pools"

@@ -21,7 +21,8 @@ from advisor.model.base import (
     Slug,
     default_section,
 )
-from advisor.model.company import (
+from advisor.model.gaps import Gap
+from advisor.model.sections.company import (
     MOST_ROLES,
     Account,
     Oidc,
@@ -29,9 +30,8 @@ from advisor.model.company import (
     require_distinct_roles,
     sort_roles,
 )
-from advisor.model.declarations import Declarations
-from advisor.model.gaps import Gap
-from advisor.model.infrastructure import (
+from advisor.model.sections.declarations import Declarations
+from advisor.model.sections.infrastructure import (
     Autoscaling,
     ControlPlane,
     Etcd,
@@ -43,10 +43,10 @@ from advisor.model.infrastructure import (
     Provisioner,
     Regions,
 )
-from advisor.model.running_resource import RunningResource
-from advisor.model.shapes import MAX_SHAPES, PodShape, RegistryHost
-from advisor.model.source_location import SourceLocation
-from advisor.model.tags import MOST_OMITTED_TAGS
+from advisor.model.sections.running_resource import RunningResource
+from advisor.model.sections.shapes import MAX_SHAPES, PodShape, RegistryHost
+from advisor.model.sections.source_location import SourceLocation
+from advisor.model.values.tags import MOST_OMITTED_TAGS
 from advisor.model.vocabulary import (
     AccessMode,
     Alert,

@@ -8,10 +8,10 @@ from typing import Any, Final
 
 from advisor.errors import NotFoundError
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design, Origin
-from advisor.model.document import to_unvalidated_value
+from advisor.model.documents.document import to_unvalidated_value
 from advisor.model.gaps import INVALID_CALL, Gap, GapKind
+from advisor.model.imported.assumed_fields import is_assumed
 
 UNSET_REGION: Final = "the AWS Region"
 """What a value depends on if it needs a Region that the input does not set."""

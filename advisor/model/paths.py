@@ -14,8 +14,8 @@ from pydantic import BaseModel
 from pydantic_core import to_jsonable_python
 
 from advisor.errors import NotFoundError
-from advisor.model.assumed_fields import remove_answered_fields
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import remove_answered_fields
 from advisor.patterns import LazyPattern
 
 Step = str | int

@@ -7,25 +7,31 @@ from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
-from advisor.plan import control_plane, network, nodes, operations, traffic
-from advisor.plan.addresses import list_deployed_subnets
-from advisor.plan.capacity import capacity_facts
-from advisor.plan.endpoint_connections import build_endpoint_connection_facts
+from advisor.plan.addresses.address_plan import list_deployed_subnets
+from advisor.plan.capacity.comparison import capacity_facts
+from advisor.plan.capacity.group_scaling_facts import build_group_scaling_facts
+from advisor.plan.components import control_plane, operations
+from advisor.plan.components import worker_nodes as nodes
+from advisor.plan.components.ingress import build_ingress_facts, plan_ingress_resources
+from advisor.plan.components.protections import build_protection_facts
 from advisor.plan.facts import FACT_BUILDERS, build_resource_count_facts
-from advisor.plan.failover import build_failover_facts
-from advisor.plan.group_scaling_facts import build_group_scaling_facts
-from advisor.plan.ingress import build_ingress_facts, plan_ingress_resources
 from advisor.plan.layout import PlannedSubnet
 from advisor.plan.need_facts import build_need_facts
-from advisor.plan.other_regions import plan_all_regions, plan_backup_copies
-from advisor.plan.protections import build_protection_facts
+from advisor.plan.network import vpc_resources as network
+from advisor.plan.network.endpoint_connections import build_endpoint_connection_facts
+from advisor.plan.network.worker_subnets import (
+    build_egress_path_facts,
+    build_load_balancer_subnet_facts,
+)
+from advisor.plan.placement.shape_facts import build_manifest_facts, build_placement_facts
+from advisor.plan.placement.spot_exposure import build_spot_exposure_facts
+from advisor.plan.placement.storage_needs import build_local_volume_facts
+from advisor.plan.regions.failover import build_failover_facts
+from advisor.plan.regions.other_regions import plan_all_regions, plan_backup_copies
 from advisor.plan.resources import InstanceSize, Resource, ResourceKind, ResourceRole, Resources
-from advisor.plan.shape_facts import build_manifest_facts, build_placement_facts
-from advisor.plan.spot_exposure import build_spot_exposure_facts
-from advisor.plan.storage_needs import build_local_volume_facts
+from advisor.plan.traffic import data_transfer as traffic
 from advisor.plan.unread_facts import build_evidence_facts
 from advisor.plan.vcpu_facts import build_vcpu_facts
-from advisor.plan.worker_subnets import build_egress_path_facts, build_load_balancer_subnet_facts
 
 __all__ = [
     "FACTS",

@@ -15,8 +15,8 @@ from advisor.addons.pins import list_pinned_versions
 from advisor.catalog import Catalog, eni_max_pods
 from advisor.catalog.limits import InstanceType
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import Network, NodePool
-from advisor.model.labels import is_reserved_label, is_valid_label_key, is_valid_label_value
+from advisor.model.sections.infrastructure import Network, NodePool
+from advisor.model.values.labels import is_reserved_label, is_valid_label_key, is_valid_label_value
 from advisor.model.vocabulary import (
     Cni,
     IpFamily,
@@ -24,20 +24,26 @@ from advisor.model.vocabulary import (
     PoolKind,
     Tool,
 )
-from advisor.plan.address_facts import build_address_facts, build_cidr_facts, build_subnet_facts
-from advisor.plan.api_server_ports import list_blocked_ports
-from advisor.plan.cluster_cidrs import POD_ADDRESSES_FROM_VPC
-from advisor.plan.device_plugins import build_device_plugin_facts
-from advisor.plan.endpoints import endpoint_facts
+from advisor.plan.addresses.address_facts import (
+    build_address_facts,
+    build_cidr_facts,
+    build_subnet_facts,
+)
+from advisor.plan.addresses.cluster_cidrs import POD_ADDRESSES_FROM_VPC
+from advisor.plan.addresses.kubelet_max_pods import (
+    compute_default_max_pods,
+    has_unread_user_data,
+    may_overcount_enis,
+)
+from advisor.plan.addresses.reserved_enis import (
+    count_cilium_eni_pods,
+    count_reserved_enis,
+    has_trunk_eni,
+)
 from advisor.plan.etcd_size import (
     compute_needed_quota_gib,
     find_instance_type_for_quota,
     get_etcd_instance_type,
-)
-from advisor.plan.kubelet_max_pods import (
-    compute_default_max_pods,
-    has_unread_user_data,
-    may_overcount_enis,
 )
 from advisor.plan.layout import (
     control_plane_zones,
@@ -45,6 +51,9 @@ from advisor.plan.layout import (
     pool_zones,
     zones_in_use,
 )
+from advisor.plan.network.api_server_ports import list_blocked_ports
+from advisor.plan.network.endpoints import endpoint_facts
+from advisor.plan.network.pod_subnets import has_separate_pod_addresses
 from advisor.plan.node_facts import (
     build_max_size_facts,
     build_node_memory_facts,
@@ -53,16 +62,15 @@ from advisor.plan.node_facts import (
     runs_workload_on_fargate,
     unknown_instance_types,
 )
-from advisor.plan.node_groups import spot_rounds_to_zero
-from advisor.plan.pod_sets import compute_peak_requests
-from advisor.plan.pod_subnets import has_separate_pod_addresses
+from advisor.plan.nodes.device_plugins import build_device_plugin_facts
+from advisor.plan.nodes.node_groups import spot_rounds_to_zero
+from advisor.plan.nodes.volumes import resolve_volume
+from advisor.plan.pods.pod_sets import compute_peak_requests
 from advisor.plan.provisioning import requires_etcd_manager
-from advisor.plan.replication import replicates_etcd_bucket
-from advisor.plan.reserved_enis import count_cilium_eni_pods, count_reserved_enis, has_trunk_eni
 from advisor.plan.resources import Meter, ResourceKind, ResourceRole, Resources
-from advisor.plan.traffic import worker_zones
+from advisor.plan.traffic.data_transfer import worker_zones
+from advisor.plan.traffic.replication import replicates_etcd_bucket
 from advisor.plan.unread_facts import is_kops_release_assumed
-from advisor.plan.volumes import resolve_volume
 from advisor.versions import minor_version
 
 Facts = dict[str, Any]

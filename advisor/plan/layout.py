@@ -10,9 +10,9 @@ from functools import lru_cache, wraps
 from ipaddress import IPv4Network, ip_network
 from typing import NamedTuple, TypeVar, TypeVarTuple
 
-from advisor.model.cidrs import get_prefix_length
 from advisor.model.design import Design
-from advisor.model.infrastructure import WITHOUT_NAT, NodePool, Subnet
+from advisor.model.sections.infrastructure import WITHOUT_NAT, NodePool, Subnet
+from advisor.model.values.cidrs import get_prefix_length
 from advisor.model.vocabulary import (
     EtcdTopology,
     NodeSubnets,

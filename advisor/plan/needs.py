@@ -8,18 +8,18 @@ from typing import Any, Final, NamedTuple
 from advisor import decisions
 from advisor.addons.cluster import lacks_internet_egress
 from advisor.catalog import Catalog
-from advisor.decisions.need import Need, Outcome, Parts
-from advisor.decisions.need_tests import INTERNET_EGRESS
-from advisor.decisions.needs import NEEDS
+from advisor.decisions.needs.declarations import NEEDS
+from advisor.decisions.needs.need import Need, Outcome, Parts
+from advisor.decisions.needs.need_tests import INTERNET_EGRESS
 from advisor.model import paths
-from advisor.model.api_access import has_public_api
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design, Goals
-from advisor.model.infrastructure import NodePool
-from advisor.model.shapes import PodShape
+from advisor.model.imported.assumed_fields import is_stand_in
+from advisor.model.queries.api_access import has_public_api
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.sections.shapes import PodShape
 from advisor.model.vocabulary import LoadBalancerKind, NodeSubnets, Scheme
-from advisor.plan.capacity import compute_cluster_capacity
-from advisor.plan.node_templates import build_node_templates
+from advisor.plan.capacity.comparison import compute_cluster_capacity
+from advisor.plan.capacity.node_templates import build_node_templates
 from advisor.scheduling import PodSet, count_pods_per_node
 
 TESTED_NEEDS: Final = tuple(need for need in NEEDS if need.test or need.implies)

@@ -8,13 +8,13 @@ from typing import Any
 
 from advisor.catalog import Catalog, eni_max_pods
 from advisor.catalog.limits import InstanceType
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import ImageFamily, KarpenterHost, NodeAutoscaler, PoolKind
 from advisor.plan.layout import has_external_etcd, pool_zones
-from advisor.plan.pod_sets import compute_peak_requests
+from advisor.plan.pods.pod_sets import compute_peak_requests
 
 _RESERVES_BY_MAX_PODS = (ImageFamily.BOTTLEROCKET, ImageFamily.WINDOWS)
 

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import (
     GitOps,
     IngressController,

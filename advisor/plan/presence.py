@@ -5,8 +5,8 @@ from __future__ import annotations
 from enum import StrEnum
 from typing import Final
 
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design, is_imported
+from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.model.vocabulary import Cni, Tool
 
 SOFTWARE_FIELD: Final = "origin.declared.software"

@@ -9,11 +9,11 @@ from __future__ import annotations
 from enum import Enum, auto
 from typing import Final
 
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.model.existing_egress import resolve_nat_mode
-from advisor.model.infrastructure import WITHOUT_NAT, Etcd, EtcdCluster, NodePool
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.existing_egress import resolve_nat_mode
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import WITHOUT_NAT, Etcd, EtcdCluster, NodePool
 from advisor.model.vocabulary import (
     ApiDns,
     ApiLoadBalancer,

@@ -11,8 +11,12 @@ from advisor.catalog import Catalog
 from advisor.catalog.quotas import QuotaSubject, ServiceQuota, get_instance_series
 from advisor.model.design import Design
 from advisor.model.vocabulary import PoolKind
-from advisor.plan.node_groups import expand_pool, uses_node_pools
-from advisor.plan.node_pool_limits import FALLBACK_TYPE, count_fallback_vcpus, list_node_pool_limits
+from advisor.plan.karpenter.node_pool_limits import (
+    FALLBACK_TYPE,
+    count_fallback_vcpus,
+    list_node_pool_limits,
+)
+from advisor.plan.nodes.node_groups import expand_pool, uses_node_pools
 from advisor.plan.provisioning import nat_zones
 from advisor.plan.resources import InstanceSize, Resource, ResourceKind, ResourceRole
 

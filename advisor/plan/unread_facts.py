@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from advisor.catalog import Catalog
-from advisor.model.declarations import Credentials, EndpointSharing, RolePurpose
 from advisor.model.design import Design, is_imported
+from advisor.model.sections.declarations import Credentials, EndpointSharing, RolePurpose
 from advisor.model.vocabulary import IpFamily
-from advisor.plan.cluster_cidrs import POD_ADDRESSES_FROM_VPC
+from advisor.plan.addresses.cluster_cidrs import POD_ADDRESSES_FROM_VPC
 
 
 def is_kops_release_assumed(design: Design) -> bool:

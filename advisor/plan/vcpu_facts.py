@@ -7,11 +7,11 @@ from typing import Any
 from advisor.catalog import Catalog
 from advisor.catalog.quotas import get_instance_series
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
+from advisor.plan.karpenter.node_pool_limits import count_fallback_vcpus, list_node_pool_limits
 from advisor.plan.layout import has_external_etcd
-from advisor.plan.node_groups import expand_pool, uses_node_pools
-from advisor.plan.node_pool_limits import count_fallback_vcpus, list_node_pool_limits
+from advisor.plan.nodes.node_groups import expand_pool, uses_node_pools
 from advisor.plan.provisioning import count_dedicated_api_servers
 
 

@@ -1,34 +1,34 @@
 """Derives a design from its answers, recommends each answer, and chooses between whole designs.
 
-The wizard, ``ask``, comparisons, proposals, the report, the MCP server and the Python API all use
-this package. See docs/methods/recommendations.md.
+Start with ``recommender``, through which the wizard and ``ask`` compare options and make edits, or
+with ``proposals`` for a new cluster. See docs/methods/recommendations.md.
 """
 
 import importlib
 from typing import TYPE_CHECKING, Final
 
-from advisor.recommend.answers import AnswerContext, QuestionKey
-from advisor.recommend.requirements import Requirement, list_requirements
+from advisor.recommend.answers.applying import AnswerContext, QuestionKey
+from advisor.recommend.ranking.requirements import Requirement, list_requirements
 
 if TYPE_CHECKING:
-    from advisor.recommend.advice import Accepted, Advice, Departure, Recommendation
-    from advisor.recommend.option_rows import FieldChange, OptionRow, list_new_findings
-    from advisor.recommend.ordering import Criterion
+    from advisor.recommend.options.advice import Accepted, Advice, Departure, Recommendation
+    from advisor.recommend.options.option_rows import FieldChange, OptionRow, list_new_findings
+    from advisor.recommend.ranking.ordering import Criterion
+    from advisor.recommend.ranking.verdict import Verdict, choose_design
     from advisor.recommend.recommender import Recommender
-    from advisor.recommend.verdict import Verdict, choose_design
 
 _LAZY_MODULES: Final = {
-    "Accepted": "advice",
-    "Advice": "advice",
-    "Criterion": "ordering",
-    "Departure": "advice",
-    "FieldChange": "option_rows",
-    "OptionRow": "option_rows",
-    "Recommendation": "advice",
+    "Accepted": "options.advice",
+    "Advice": "options.advice",
+    "Criterion": "ranking.ordering",
+    "Departure": "options.advice",
+    "FieldChange": "options.option_rows",
+    "OptionRow": "options.option_rows",
+    "Recommendation": "options.advice",
     "Recommender": "recommender",
-    "Verdict": "verdict",
-    "choose_design": "verdict",
-    "list_new_findings": "option_rows",
+    "Verdict": "ranking.verdict",
+    "choose_design": "ranking.verdict",
+    "list_new_findings": "options.option_rows",
 }
 """Imported on first use, because the wizard's first paint compares no options."""
 

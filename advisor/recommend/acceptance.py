@@ -8,7 +8,7 @@ from typing import Final
 
 from advisor import decisions
 from advisor.decisions import Decision, Input, Step
-from advisor.decisions.eviction_wording import describe_spot_interruption
+from advisor.decisions.wording.eviction_wording import describe_spot_interruption
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import (
@@ -19,26 +19,19 @@ from advisor.model.derived_fields import (
     list_given_fields,
 )
 from advisor.model.design import Design
-from advisor.model.existing_egress import list_fixed_subnets
+from advisor.model.queries.existing_egress import list_fixed_subnets
 from advisor.model.sentences import join_words
 from advisor.model.vocabulary import Tool
 from advisor.plan.etcd_size import get_etcd_instance_type
 from advisor.plan.needs import list_needs
-from advisor.recommend.advice import Departure, Recommendation
-from advisor.recommend.answers import (
+from advisor.recommend.answers.applying import (
     Answer,
     AnswerApplier,
     AnswerContext,
     get_question,
     label_answer,
 )
-from advisor.recommend.budget import fit_budget
-from advisor.recommend.context import DerivationContext
-from advisor.recommend.cost_change import compute_cost_change, compute_node_cost_change
-from advisor.recommend.derivation import Derivation
-from advisor.recommend.edit import edit
-from advisor.recommend.etcd_size import DATABASE_SIZE, QUOTA, list_etcd_differences, size_etcd
-from advisor.recommend.given import (
+from advisor.recommend.answers.given import (
     AUTOSCALER,
     MANAGED,
     TOOL,
@@ -47,15 +40,27 @@ from advisor.recommend.given import (
     follows_from_answers,
     read_given,
 )
+from advisor.recommend.context import DerivationContext
+from advisor.recommend.derivation.budget import fit_budget
+from advisor.recommend.derivation.etcd_size import (
+    DATABASE_SIZE,
+    QUOTA,
+    list_etcd_differences,
+    size_etcd,
+)
+from advisor.recommend.derivation.stored_nodes import hold_stored_nodes
+from advisor.recommend.derivation_result import Derivation
+from advisor.recommend.edits.edit import edit
 from advisor.recommend.layouts import describe_nodes, has_plain_node_groups, uses_spot
-from advisor.recommend.option_rows import OptionRow
-from advisor.recommend.ordering import Criterion
-from advisor.recommend.requirements import REGULATED, Requirement, list_requirements
+from advisor.recommend.options.advice import Departure, Recommendation
+from advisor.recommend.options.option_rows import OptionRow
+from advisor.recommend.ranking.cost_change import compute_cost_change, compute_node_cost_change
+from advisor.recommend.ranking.ordering import Criterion
+from advisor.recommend.ranking.requirements import REGULATED, Requirement, list_requirements
 from advisor.recommend.stages import STAGED_QUESTIONS
 from advisor.recommend.stages.cidrs import CIDR_FIELDS, VPC_CIDR
 from advisor.recommend.stages.network import DECIDED_BY_SUBNETS
 from advisor.recommend.stages.subnets import LAYOUT
-from advisor.recommend.stored_nodes import hold_stored_nodes
 
 NODE_GROUPS_QUESTION: Final = Decision(
     id="node-groups",

@@ -11,15 +11,15 @@ from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 from advisor.decisions.decision import Value
-from advisor.decisions.monitoring import choose_metrics_backend, fits_self_managed_prometheus
+from advisor.decisions.needs.monitoring import choose_metrics_backend, fits_self_managed_prometheus
 from advisor.model import paths
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.model.design import Design
+from advisor.model.queries.workload_kinds import has_jobs_open_to_spot, is_harmed_by_spot
+from advisor.model.queries.zone_goals import CAPACITY_FIELD, has_zone_outage_goal
 from advisor.model.sentences import join_words
 from advisor.model.vocabulary import Environment, Metrics, NetworkAccess, ScenarioId
-from advisor.model.workload_kinds import has_jobs_open_to_spot, is_harmed_by_spot
-from advisor.model.zone_goals import CAPACITY_FIELD, has_zone_outage_goal
-from advisor.recommend.answers import Answer, get_question
+from advisor.recommend.answers.applying import Answer, get_question
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.stages.placement import choose_zone_count
 

@@ -9,9 +9,9 @@ from functools import cached_property
 from advisor.evaluate import Evaluation
 from advisor.model.changes import Changes
 from advisor.model.design import Design
-from advisor.recommend.answers import Answer, AnswerContext
+from advisor.recommend.answers.applying import Answer, AnswerContext
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derivation import Derivation
+from advisor.recommend.derivation_result import Derivation
 
 Answers = Sequence[Answer | Changes]
 """Answers to questions, and values by field path that no single question sets."""

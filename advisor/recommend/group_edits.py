@@ -21,13 +21,13 @@ from advisor.model.derived_fields import (
     record_given_fields,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import Architecture, KarpenterHost, PoolKind
+from advisor.recommend.answers.given import follows_from_answers
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.edit import edit
-from advisor.recommend.given import follows_from_answers
+from advisor.recommend.derivation.stored_nodes import release_for_answer
+from advisor.recommend.edits.edit import edit
 from advisor.recommend.recommender import Recommender
-from advisor.recommend.stored_nodes import release_for_answer
 from advisor.recommend.type_comparison import TypeOption
 from advisor.sizing.added_groups import find_unused_group_name
 from advisor.sizing.group_roles import list_workers_first, rank_group_role

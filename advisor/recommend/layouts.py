@@ -8,12 +8,12 @@ from typing import Final
 
 from advisor.catalog import Catalog, bundled
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import NodePool
-from advisor.model.labels import SYSTEM_LABEL, SYSTEM_TAINT
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.values.labels import SYSTEM_LABEL, SYSTEM_TAINT
 from advisor.model.vocabulary import Architecture, OperatingSystem, PoolKind
-from advisor.plan.node_claims import list_priced_types
-from advisor.plan.node_groups import place_desired_nodes
+from advisor.plan.karpenter.node_claims import list_priced_types
+from advisor.plan.nodes.node_groups import place_desired_nodes
 
 SPOT_TOLERANCE: Final = 0.05
 """Rounding to whole nodes shifts the Spot share by about this much."""

@@ -11,21 +11,26 @@ from typing import Final, NamedTuple
 from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions.conditions import has_private_nodes
-from advisor.decisions.placeholders import is_example_cidr
-from advisor.decisions.question_names import get_question
+from advisor.decisions.lookup.question_names import get_question
+from advisor.decisions.patches.placeholders import is_example_cidr
 from advisor.decisions.route import POOLS, ROUTE, is_on_route
-from advisor.model.api_access import has_public_api
-from advisor.model.assumed_fields import Certainty, combine_knowledge, is_stand_in, knowledge
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.design import Design
 from advisor.model.dollars import format_whole_dollars
-from advisor.model.node_zones import count_node_zones
+from advisor.model.imported.assumed_fields import (
+    Certainty,
+    combine_knowledge,
+    is_stand_in,
+    knowledge,
+)
+from advisor.model.imported.unknown_inputs import qualify_answer
+from advisor.model.queries.api_access import has_public_api
+from advisor.model.queries.node_zones import count_node_zones
 from advisor.model.text import printable
-from advisor.model.unknown_inputs import qualify_answer
 from advisor.model.vocabulary import PoolKind, PrivatePath
 from advisor.plan.provisioning import vpc_exists
-from advisor.recommend.cost_change import is_sized_by_placeholder
 from advisor.recommend.layouts import describe_nodes
+from advisor.recommend.ranking.cost_change import is_sized_by_placeholder
 
 UNKNOWN: Final = "unknown"
 _MAX_TEXT_LENGTH: Final = 120

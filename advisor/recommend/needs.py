@@ -10,12 +10,14 @@ from pydantic_core import to_jsonable_python
 
 from advisor.catalog import Catalog
 from advisor.decisions.conditions import EKS_ONLY_TOOLS, SELF_MANAGED_ONLY_TOOLS
-from advisor.decisions.need import Need, Parts
-from advisor.decisions.needs import NEEDS
+from advisor.decisions.needs.declarations import NEEDS
+from advisor.decisions.needs.need import Need, Parts
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.design import Application, Design, Workload
-from advisor.model.shapes import PodShape, build_largest_pod_shape
+from advisor.model.queries.workload_kinds import selects_spot_nodes
+from advisor.model.queries.zone_goals import CAPACITY_FIELD
+from advisor.model.sections.shapes import PodShape, build_largest_pod_shape
 from advisor.model.text import printable
 from advisor.model.vocabulary import (
     Environment,
@@ -28,12 +30,15 @@ from advisor.model.vocabulary import (
     Tool,
     ZoneLossCapacity,
 )
-from advisor.model.workload_kinds import selects_spot_nodes
-from advisor.model.zone_goals import CAPACITY_FIELD
 from advisor.plan.resources import HOURS_PER_WEEK
-from advisor.recommend.capacity_level import get_default_capacity_level
-from advisor.recommend.estimates import CPU_REQUESTS, ESTIMATES, MEMORY_REQUESTS, estimate_workload
-from advisor.recommend.given import AUTOSCALER, TOOL, Given
+from advisor.recommend.answers.estimates import (
+    CPU_REQUESTS,
+    ESTIMATES,
+    MEMORY_REQUESTS,
+    estimate_workload,
+)
+from advisor.recommend.answers.given import AUTOSCALER, TOOL, Given
+from advisor.recommend.options.capacity_level import get_default_capacity_level
 
 _SHORTHAND: Final = "steady_demand"
 """This need only sets the peak factor and the running hours."""

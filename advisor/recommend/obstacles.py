@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from advisor.decisions.field_titles import name_field
-from advisor.decisions.labels import label
-from advisor.recommend.answers import Answer
+from advisor.decisions.wording.field_titles import name_field
+from advisor.decisions.wording.labels import label
+from advisor.recommend.answers.applying import Answer
 from advisor.recommend.stages import Choice
 
 

@@ -11,58 +11,58 @@ from advisor.catalog import Catalog
 from advisor.changes import describe_losses, list_losses
 from advisor.decisions import Decision, Input, Option, Step
 from advisor.decisions.decision import Value
-from advisor.decisions.ingress_traffic import TRAFFIC_QUESTIONS
 from advisor.decisions.offers import name_tool
+from advisor.decisions.questions.ingress_traffic import TRAFFIC_QUESTIONS
+from advisor.decisions.questions.zone_count import choose_zones
 from advisor.decisions.registry import are_values_equal, find_node_group
-from advisor.decisions.zone_count import choose_zones
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.derived_fields import has_derived_architecture
 from advisor.model.design import Design, cluster_exists, is_imported
-from advisor.model.zone_goals import CAPACITY_FIELD
-from advisor.recommend import node_options
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.recommend.acceptance import derive_recommended, list_net_changes
-from advisor.recommend.advice import Accepted, Advice, Departure, Recommendation
-from advisor.recommend.answered_fields import list_fields_of_question
-from advisor.recommend.answers import (
+from advisor.recommend.answers.applying import (
     Answer,
     AnswerContext,
     QuestionKey,
     forget_answer,
 )
-from advisor.recommend.capacity_level import advise_on_capacity_level
+from advisor.recommend.answers.given import MANAGED, Holder, follows_from_answers
+from advisor.recommend.answers.node_counts import COUNT_QUESTIONS
+from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.edit import edit, may_change_nodes
+from advisor.recommend.derivation.etcd_size import DATABASE_SIZE
+from advisor.recommend.derivation.nodes import choose_instance_types
+from advisor.recommend.derivation.stored_nodes import (
+    hold_stored_nodes,
+    release_holds,
+)
 from advisor.recommend.edit_result import Answers, Edit
-from advisor.recommend.etcd_size import DATABASE_SIZE
-from advisor.recommend.given import MANAGED, Holder, follows_from_answers
-from advisor.recommend.node_counts import COUNT_QUESTIONS
-from advisor.recommend.nodes import choose_instance_types
-from advisor.recommend.objections import (
+from advisor.recommend.edits.answered_fields import list_fields_of_question
+from advisor.recommend.edits.edit import edit, may_change_nodes
+from advisor.recommend.options import node_options
+from advisor.recommend.options.advice import Accepted, Advice, Departure, Recommendation
+from advisor.recommend.options.capacity_level import advise_on_capacity_level
+from advisor.recommend.options.objections import (
     find_objection,
     find_unknown_risk,
     needs_new_cluster,
     object_to_setup,
 )
-from advisor.recommend.option_rows import OptionRow
-from advisor.recommend.option_setup import SetupAssessor, add_setup, is_platform_question
-from advisor.recommend.ordering import (
+from advisor.recommend.options.option_rows import OptionRow
+from advisor.recommend.options.selection import describe_remaining_problem, select_option
+from advisor.recommend.options.setup import SetupAssessor, add_setup, is_platform_question
+from advisor.recommend.options.stars import recommend_choice
+from advisor.recommend.ranking.ordering import (
     Candidate,
     Criterion,
     Scope,
     build_scope,
 )
-from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
-from advisor.recommend.selection import describe_remaining_problem, select_option
 from advisor.recommend.stages import STAGED_QUESTIONS, Choice
 from advisor.recommend.stages.cidrs import CIDR_FIELDS
 from advisor.recommend.stages.subnets import CUSTOM_NETWORKING
-from advisor.recommend.stars import recommend_choice
-from advisor.recommend.stored_nodes import (
-    hold_stored_nodes,
-    release_holds,
-)
 from advisor.rules import RuleBook
 from advisor.sizing.unschedulable import UnschedulableWorkloadError
 
@@ -238,7 +238,7 @@ class Recommender:
 
     def _build_row(self, baseline: Evaluation, design: Design, answer: Answer) -> OptionRow:
         # Imported lazily: a search uses the recommender, but builds no rows.
-        from advisor.recommend.option_previews import assume_shared_gateway, price_on_same_nodes
+        from advisor.recommend.options.previews import assume_shared_gateway, price_on_same_nodes
 
         decision, _, pool = answer
         option = self._find_option(design, answer)

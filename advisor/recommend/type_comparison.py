@@ -9,13 +9,13 @@ from advisor.catalog.instance_types import LARGEST_VCPUS
 from advisor.decisions.registry import find_node_group
 from advisor.model.design import Design, cluster_exists
 from advisor.model.dollars import format_whole_dollars, subtract_rounded
-from advisor.model.infrastructure import NodePool
-from advisor.plan.addresses import count_missing_addresses
-from advisor.plan.node_groups import is_reserved_for_addons
-from advisor.plan.required_sizes import must_keep_spare_nodes
+from advisor.model.sections.infrastructure import NodePool
+from advisor.plan.addresses.address_plan import count_missing_addresses
+from advisor.plan.capacity.required_sizes import must_keep_spare_nodes
+from advisor.plan.nodes.node_groups import is_reserved_for_addons
+from advisor.recommend.derivation.nodes import choose_instance_types
 from advisor.recommend.layouts import compute_spot_share
-from advisor.recommend.nodes import choose_instance_types
-from advisor.recommend.option_rows import OptionRow
+from advisor.recommend.options.option_rows import OptionRow
 from advisor.sizing.allowances import add_memory_margin, leaves_little_memory
 from advisor.sizing.counts import price_node_groups
 from advisor.sizing.group_sizing import GroupSizer

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, Final
 
 from advisor.availability import DowntimeRange
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.compare import (
     CombinedCost,
     Comparison,
@@ -18,7 +19,7 @@ from advisor.compare import (
 from advisor.cost.assumed_usage import sum_assumed_usage
 from advisor.cost.parts import split_costs
 from advisor.evaluate import Evaluation
-from advisor.plan.replication import list_additional_cluster_regions
+from advisor.plan.traffic.replication import list_additional_cluster_regions
 from advisor.recommend import choose_design
 from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.columns import GAP
@@ -44,7 +45,6 @@ from advisor.report.wording.totals import (
     total_data,
 )
 from advisor.scenarios import ScenarioChange
-from advisor.update_behavior import UpdateBehavior
 
 _NOT_APPLICABLE: Final = "-"
 _MARGIN: Final = "  "

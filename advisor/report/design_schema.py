@@ -13,7 +13,7 @@ from advisor.decisions import (
 )
 from advisor.model.base import Section
 from advisor.model.design import Design
-from advisor.model.document import design_schema
+from advisor.model.documents.document import design_schema
 from advisor.model.gaps import Gap
 
 Schema = Mapping[str, Any]

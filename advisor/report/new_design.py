@@ -7,12 +7,12 @@ from itertools import permutations
 
 from advisor.actions.new_design import Suggestion, Suggestions
 from advisor.evaluate import Evaluation
-from advisor.model.open_needs import OpenNeedKind
-from advisor.plan.capacity import compute_cluster_capacity
-from advisor.plan.pod_subnets import get_added_pod_cidr
+from advisor.model.needs.open_needs import OpenNeedKind
+from advisor.plan.capacity.comparison import compute_cluster_capacity
+from advisor.plan.network.pod_subnets import get_added_pod_cidr
 from advisor.recommend.layouts import describe_instances
-from advisor.recommend.platform_names import label_platform
-from advisor.recommend.price_gap import find_counterpart
+from advisor.recommend.ranking.platform_names import label_platform
+from advisor.recommend.ranking.price_gap import find_counterpart
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.text import format_count

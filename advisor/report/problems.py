@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor import decisions
 from advisor.actions.problems import Problem, ProblemFix
-from advisor.decisions.field_titles import generalize_path, name_field
+from advisor.changes.update_behavior import UpdateBehavior
+from advisor.decisions.wording.field_titles import generalize_path, name_field
 from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
-from advisor.plan.node_groups import place_desired_nodes
+from advisor.plan.nodes.node_groups import place_desired_nodes
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import capitalize_first, lowercase_first
 from advisor.report.search.savings import name_leading_scenario, summarize_risk
@@ -18,7 +19,6 @@ from advisor.report.wording.outages import name_damage, name_outage
 from advisor.report.wording.scenarios import name_failure
 from advisor.savings import SavingKind
 from advisor.scenarios import Outcome
-from advisor.update_behavior import UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.actions.outages import Outage

@@ -7,11 +7,11 @@ from typing import Final
 
 from advisor.addons.cluster import ClusterFacts
 from advisor.addons.target import infer_target
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design, is_imported
-from advisor.model.ingress_traffic import list_load_balancer_groups, needs_layer_4_nlb
-from advisor.model.protections import can_write_access_logs, list_log_groups
-from advisor.model.unseen_resources import get_log_destination
+from advisor.model.imported.assumed_fields import is_stand_in
+from advisor.model.imported.unseen_resources import get_log_destination
+from advisor.model.queries.ingress_traffic import list_load_balancer_groups, needs_layer_4_nlb
+from advisor.model.queries.protections import can_write_access_logs, list_log_groups
 from advisor.model.vocabulary import (
     ApiLoadBalancer,
     LoadBalancerKind,

@@ -10,8 +10,8 @@ from collections.abc import Iterable
 from enum import StrEnum
 from typing import NamedTuple
 
-from advisor.model.assumed_fields import Certainty, knowledge
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import Certainty, knowledge
 from advisor.rules.control_limits import explain_out_of_scope, explain_remaining_work
 from advisor.rules.controls import Control, load_controls
 from advisor.rules.rule import Findings

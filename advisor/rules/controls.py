@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping
 from functools import cache
 from typing import Final, NamedTuple
 
-from advisor.model.frameworks import FRAMEWORK_NAMES
+from advisor.model.needs.frameworks import FRAMEWORK_NAMES
 from advisor.resources import find_bundled_directory
 
 _BENCHMARK_NAMES: Final = {"security-hub": "Security Hub", "cis": "CIS EKS"}

@@ -19,7 +19,8 @@ from typing import Any, Final, NamedTuple
 
 from pydantic import BaseModel
 
-from advisor.model.assumed_fields import (
+from advisor.model.design import Design, is_imported
+from advisor.model.imported.assumed_fields import (
     ANY_LIST_ITEM,
     Steps,
     find_covering_path,
@@ -29,8 +30,7 @@ from advisor.model.assumed_fields import (
     join_field_path,
     split_field_path,
 )
-from advisor.model.design import Design, is_imported
-from advisor.model.shapes import PodShape
+from advisor.model.sections.shapes import PodShape
 
 _FAILOVER = "regions.mode load_balancing.kind load_balancing.dns"
 _FLEET = "nodes.pools[].kind nodes.pools[].instance_types"
@@ -231,9 +231,9 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
 }
 """Maps each derived fact to the design fields that it depends on.
 
-Missing endpoints are not listed, because ``advisor/plan/endpoints.py`` uses only explicitly set
-fields. Backups, Regions and similar settings change the control plane cost by cents and are omitted
-from its entry. ``tests/unit/formats/test_import_assumed.py`` verifies this table.
+Missing endpoints are not listed, because ``advisor/plan/network/endpoints.py`` uses only explicitly
+set fields. Backups, Regions and similar settings change the control plane cost by cents and are
+omitted from its entry. ``tests/unit/formats/test_import_assumed.py`` verifies this table.
 """
 
 _FIELDS: Final = {

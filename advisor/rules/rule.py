@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any, Final, NamedTuple
 
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 PLACEHOLDER_RULES: Final = frozenset({"CP-033", "CP-035", "STO-016"})
 """Rules that ask for the user's own CIDRs or bucket, and say nothing about the architecture."""

@@ -8,15 +8,15 @@ from typing import Final, NamedTuple
 from advisor.catalog import Catalog, InstanceType
 from advisor.changes.guards.billing import has_capacity_reservation
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.shapes import PodShape
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.sections.shapes import PodShape
 from advisor.model.vocabulary import PoolKind
+from advisor.plan.capacity.node_templates import build_node_template
+from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.plan.layout import pool_zones
 from advisor.plan.node_facts import list_unknown_pool_fields
-from advisor.plan.node_groups import hosts_addons
-from advisor.plan.node_templates import build_node_template
-from advisor.plan.pod_sets import collect_cluster_pods
-from advisor.plan.required_sizes import is_workload_assumed
+from advisor.plan.nodes.node_groups import hosts_addons
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.savings.saving import MACHINES
 from advisor.scheduling import is_eligible
 from advisor.scheduling.eligibility import iter_label_requirements

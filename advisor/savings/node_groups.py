@@ -13,10 +13,10 @@ from advisor.catalog.instance_types import (
     find_cheaper_type,
     list_replacements,
 )
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import list_purchase_shares
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import list_purchase_shares
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     Architecture,

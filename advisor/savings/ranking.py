@@ -8,6 +8,7 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.changes import Assessor
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model.design import is_imported
@@ -24,7 +25,6 @@ from advisor.savings.saving import (
 )
 from advisor.savings.shared_costs import propose_shared_changes
 from advisor.savings.volumes import propose_volume_types
-from advisor.update_behavior import UpdateBehavior
 
 _GROUP_TITLES: Final[Mapping[SavingKind, str]] = {
     SavingKind.RIGHT_SIZE: "fewer nodes",

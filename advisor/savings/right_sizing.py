@@ -8,13 +8,13 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design, Workload, is_imported
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import NodeAutoscaler, ScenarioId
+from advisor.plan.capacity.required_sizes import PoolSize, is_workload_assumed
 from advisor.plan.node_facts import list_unknown_pool_fields
-from advisor.plan.node_groups import follows_pods
-from advisor.plan.required_sizes import PoolSize, is_workload_assumed
+from advisor.plan.nodes.node_groups import follows_pods
 from advisor.savings.group_usage import GroupUsage
 from advisor.savings.saving import Candidate, SavingKind, SettingChange
 from advisor.sizing.counts import Effort, grow_from_sizes

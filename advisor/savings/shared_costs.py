@@ -9,8 +9,8 @@ from advisor.catalog import Catalog, SupportState
 from advisor.catalog.instance_types import confirm_nitro, find_cheaper_type, find_smaller_type
 from advisor.cost.charges import Charge
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import Certainty, is_assumed, knowledge
 from advisor.model.design import Design, is_imported
+from advisor.model.imported.assumed_fields import Certainty, is_assumed, knowledge
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     ControlPlaneTier,

@@ -12,9 +12,9 @@ from advisor.changes.volume_performance import (
     compute_throughput_mibps,
     count_iops,
 )
-from advisor.model.assumed_fields import Certainty, is_assumed, knowledge
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import Volume
+from advisor.model.imported.assumed_fields import Certainty, is_assumed, knowledge
+from advisor.model.sections.infrastructure import Volume
 from advisor.model.vocabulary import NODE_POOL_KINDS, VolumeType
 from advisor.savings.group_usage import GroupUsage
 from advisor.savings.saving import Candidate, SavingKind, SettingChange

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from advisor.plan.applications import CLUSTER_DNS, ApplicationModel
+from advisor.plan.pods.applications import CLUSTER_DNS, ApplicationModel
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.failure import (
     EC2_API,

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from advisor.model.vocabulary import ZoneLossCapacity
-from advisor.plan.autoscaling import SettledCluster
-from advisor.plan.failover import plan_failover
-from advisor.plan.simulation import Method
+from advisor.plan.placement.autoscaling import SettledCluster
+from advisor.plan.placement.simulation import Method
+from advisor.plan.regions.failover import plan_failover
 from advisor.scenarios.api_health import check_api
 from advisor.scenarios.application_health import Situation, check_application
 from advisor.scenarios.baseline import limit_to_healthy_capacity, list_assumptions

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from advisor.model.design import is_imported
-from advisor.plan.group_scaling import describe_obstacle, has_fixed_sizes
 from advisor.plan.node_facts import runs_workload_on_fargate
+from advisor.plan.nodes.group_scaling import describe_obstacle, has_fixed_sizes
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.failure import REGION, Failure, GroupLoss
 from advisor.scenarios.outcomes import CAPACITY, Impact, Outcome, ServiceHealth, report_unknown

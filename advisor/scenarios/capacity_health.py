@@ -8,7 +8,7 @@ from typing import Final
 
 from advisor.durations import format_duration
 from advisor.model.vocabulary import ZoneLossCapacity
-from advisor.plan.simulation import Method
+from advisor.plan.placement.simulation import Method
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.failure import LAUNCHES, REGION, SPOT, Failure, GroupLoss
 from advisor.scenarios.outcomes import CAPACITY, Impact, Outcome, ServiceHealth, report_unknown

@@ -9,25 +9,25 @@ from typing import Final, NamedTuple
 
 from advisor.availability.scenario import Scenario as Timings
 from advisor.catalog import Catalog
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
-from advisor.model.quorum import quorum
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.values.quorum import quorum
 from advisor.model.vocabulary import LoadBalancerKind, NodeAutoscaler, ZoneLossCapacity
-from advisor.plan.applications import ApplicationModel, list_applications
-from advisor.plan.endpoints import can_join_without_nat
 from advisor.plan.layout import control_plane_zones, deduplicate, etcd_zones, has_external_etcd
-from advisor.plan.provisioning import (
-    get_api_load_balancer_kind,
-)
-from advisor.plan.traffic import worker_zones
-from advisor.plan.worker_subnets import (
+from advisor.plan.network.endpoints import can_join_without_nat
+from advisor.plan.network.worker_subnets import (
     WorkerSubnet,
     find_unknown_egress_field,
     list_load_balancer_zones,
     list_worker_subnets,
 )
-from advisor.plan.zone_capacity import get_zone_loss_capacity, loses_autoscaler
+from advisor.plan.nodes.zone_capacity import get_zone_loss_capacity, loses_autoscaler
+from advisor.plan.pods.applications import ApplicationModel, list_applications
+from advisor.plan.provisioning import (
+    get_api_load_balancer_kind,
+)
+from advisor.plan.traffic.data_transfer import worker_zones
 from advisor.scenarios.workers import Workers
 
 SHARED_NAT: Final = "nat:shared"

@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 
 from advisor import resources
 from advisor.errors import AdvisorError
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import ScenarioId
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from typing import Final, NamedTuple
 
 from advisor.model.vocabulary import ZoneLossCapacity
-from advisor.plan.zone_capacity import is_autoscaled
+from advisor.plan.nodes.zone_capacity import is_autoscaled
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.workers import RunningGroup
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import Final
 
-from advisor.model.unseen_resources import is_load_balancer_unseen
+from advisor.model.imported.unseen_resources import is_load_balancer_unseen
 from advisor.model.vocabulary import LoadBalancerKind, ServiceDns, TargetType, WafMode
 from advisor.plan.provisioning import nat_zones
 from advisor.scenarios.cluster import SHARED_NAT, RunningCluster

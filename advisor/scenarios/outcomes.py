@@ -8,7 +8,7 @@ from enum import StrEnum
 from math import inf
 from typing import Final, NamedTuple
 
-from advisor.plan.applications import CLUSTER_DNS, INGRESS_BACKENDS
+from advisor.plan.pods.applications import CLUSTER_DNS, INGRESS_BACKENDS
 
 # The names of cluster functions are stable JSON values.
 API: Final = "API"

@@ -8,13 +8,13 @@ from typing import Final, NamedTuple
 from advisor.availability.failover_time import sum_failover_minutes
 from advisor.availability.inputs import list_failover_steps
 from advisor.model.vocabulary import RegionMode
-from advisor.plan.failover import (
+from advisor.plan.regions.failover import (
     DataCopy,
     Failover,
     TrafficSwitch,
     choose_snapshot_interval_hours,
 )
-from advisor.plan.standby import count_standby_nodes, is_standby_smaller
+from advisor.plan.regions.standby import count_standby_nodes, is_standby_smaller
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.outcomes import API, CAPACITY, DATA, INGRESS, Impact, Outcome, ServiceHealth
 

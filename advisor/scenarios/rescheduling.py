@@ -8,11 +8,11 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import NamedTuple
 
-from advisor.model.quorum import quorum
-from advisor.plan.addon_pods import is_karpenter_controller
-from advisor.plan.autoscaling import SettledCluster, launch_nodes
-from advisor.plan.pending_reasons import explain_pending
-from advisor.plan.simulation import Method
+from advisor.model.values.quorum import quorum
+from advisor.plan.placement.autoscaling import SettledCluster, launch_nodes
+from advisor.plan.placement.pending_reasons import explain_pending
+from advisor.plan.placement.simulation import Method
+from advisor.plan.pods.addon_pods import is_karpenter_controller
 from advisor.scheduling import Node, NodeTemplate, PendingCause, PendingPods, Placement
 from advisor.scheduling.eligibility import list_eligible_zones
 

@@ -9,9 +9,9 @@ from typing import NamedTuple
 from advisor.availability import Parameters
 from advisor.catalog import Catalog
 from advisor.model.design import Design
+from advisor.model.queries.zone_goals import ZONE_SCENARIOS
 from advisor.model.vocabulary import ScenarioId, ZoneLossCapacity
-from advisor.model.zone_goals import ZONE_SCENARIOS
-from advisor.plan.node_pools import apply_launched_counts
+from advisor.plan.karpenter.node_pools import apply_launched_counts
 from advisor.scenarios.assessment import Assessment, assess_failure
 from advisor.scenarios.cluster import Component, RunningCluster
 from advisor.scenarios.definitions import Scenario, list_required_scenarios, load_scenarios

@@ -6,8 +6,8 @@ from collections import Counter
 from typing import Final
 
 from advisor.model.vocabulary import ScenarioId, SubnetEgress
+from advisor.plan.network.worker_subnets import list_cut_off_subnets
 from advisor.plan.node_facts import list_unknown_pool_fields
-from advisor.plan.worker_subnets import list_cut_off_subnets
 from advisor.scenarios import failure
 from advisor.scenarios.cluster import Component, RunningCluster
 from advisor.scenarios.outcomes import Impact, Outcome, report_unknown

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from advisor.model.quorum import quorum
-from advisor.model.shapes import PodShape
-from advisor.plan.applications import CLUSTER_DNS, ApplicationModel
+from advisor.model.sections.shapes import PodShape
+from advisor.model.values.quorum import quorum
+from advisor.plan.pods.applications import CLUSTER_DNS, ApplicationModel
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scheduling import PendingCause, PendingPods
 from advisor.scheduling.cluster import ZONE_LABELS

@@ -9,21 +9,21 @@ from operator import mul
 from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog
-from advisor.model.assumed_fields import is_assumed, is_stand_in
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.imported.assumed_fields import is_assumed, is_stand_in
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
-from advisor.plan.applications import ApplicationModel
-from advisor.plan.autoscaling import SettledCluster, settle_cluster
-from advisor.plan.capacity import compute_cluster_capacity
-from advisor.plan.group_scaling import GroupScaling, list_unscaled_groups
+from advisor.plan.capacity.comparison import compute_cluster_capacity
+from advisor.plan.capacity.sizing import Demand
 from advisor.plan.layout import count_per_zone, deduplicate, pool_zones
 from advisor.plan.node_facts import lacks_karpenter_node_pools, list_unknown_pool_fields
-from advisor.plan.node_groups import NodeGroup, expand_pool, uses_node_pools
-from advisor.plan.prerequisites import list_missing_plugins
+from advisor.plan.nodes.group_scaling import GroupScaling, list_unscaled_groups
+from advisor.plan.nodes.node_groups import NodeGroup, expand_pool, uses_node_pools
+from advisor.plan.placement.autoscaling import SettledCluster, settle_cluster
+from advisor.plan.placement.prerequisites import list_missing_plugins
+from advisor.plan.placement.verdict_conditions import MissingPlugin
+from advisor.plan.pods.applications import ApplicationModel
 from advisor.plan.provisioning import uses_auto_scaling_groups
-from advisor.plan.sizing import Demand
-from advisor.plan.verdict_conditions import MissingPlugin
 from advisor.scheduling import list_eligible_zones
 
 _WORKLOAD_SIZE: Final = ("cpu_requests_vcpus", "memory_requests_gib", "pods")

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
-from advisor.model.infrastructure import Taint
-from advisor.model.shapes import PodShape
+from advisor.model.sections.infrastructure import Taint
+from advisor.model.sections.shapes import PodShape
 
 ZONE_LABELS: Final = frozenset(
     {

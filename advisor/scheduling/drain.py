@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import StrEnum
 from typing import Final, NamedTuple
 
-from advisor.model.shapes import DisruptionBudget
+from advisor.model.sections.shapes import DisruptionBudget
 from advisor.scheduling.cluster import PodSet
 from advisor.scheduling.placement import Placement
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from advisor.model.infrastructure import Taint
-from advisor.model.shapes import LabelRequirement, PodShape
+from advisor.model.sections.infrastructure import Taint
+from advisor.model.sections.shapes import LabelRequirement, PodShape
 from advisor.model.vocabulary import TaintEffect
 from advisor.scheduling.cluster import ZONE_LABELS, NodeTemplate
 

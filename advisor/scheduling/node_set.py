@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 from copy import copy
 
-from advisor.model.shapes import PodShape
+from advisor.model.sections.shapes import PodShape
 from advisor.scheduling.cluster import Node
 from advisor.scheduling.eligibility import selects, tolerates
 

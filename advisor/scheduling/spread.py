@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from math import inf
 
-from advisor.model.shapes import PodShape
+from advisor.model.sections.shapes import PodShape
 
 NodeClass = tuple[str, int]
 """An AZ, and the replicas that each of some nodes in it runs."""

@@ -12,11 +12,11 @@ from advisor.catalog.instance_types import (
     add_spot_substitutes,
     list_instance_types_by_size,
 )
-from advisor.decisions.dependent_changes import convert_node_group_kind
+from advisor.decisions.patches.dependent_changes import convert_node_group_kind
 from advisor.errors import DesignError
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool, Taint
-from advisor.model.node_zones import count_node_zones, find_only_node_zone
+from advisor.model.queries.node_zones import count_node_zones, find_only_node_zone
+from advisor.model.sections.infrastructure import NodePool, Taint
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     Architecture,

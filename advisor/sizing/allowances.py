@@ -9,13 +9,13 @@ from typing import Final
 
 from advisor.catalog import Catalog, InstanceType
 from advisor.model.design import Design
-from advisor.model.shapes import MAX_REQUEST, has_only_totals
-from advisor.plan.node_groups import follows_pods
-from advisor.plan.pod_sets import collect_cluster_pods
-from advisor.plan.required_sizes import (
+from advisor.model.sections.shapes import MAX_REQUEST, has_only_totals
+from advisor.plan.capacity.required_sizes import (
     must_keep_spare_nodes,
 )
-from advisor.plan.simulation import SchedulingModel, simulate_model
+from advisor.plan.nodes.node_groups import follows_pods
+from advisor.plan.placement.simulation import SchedulingModel, simulate_model
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.scheduling import (
     NodeTemplate,
     PodSet,

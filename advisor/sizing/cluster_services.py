@@ -10,8 +10,8 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
-from advisor.model.infrastructure import ClusterDns
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.sections.infrastructure import ClusterDns
 
 KARPENTER_CPU: Final = "autoscaling.karpenter.cpu_millicores"
 KARPENTER_MEMORY: Final = "autoscaling.karpenter.memory_mib"

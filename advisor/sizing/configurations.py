@@ -17,15 +17,15 @@ from advisor.catalog.instance_types import (
     prefer_newest,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
-from advisor.plan.layout import pool_zones
-from advisor.plan.node_groups import follows_pods
-from advisor.plan.required_sizes import (
+from advisor.plan.capacity.required_sizes import (
     PoolSize,
     is_workload_assumed,
     resize_pool,
 )
+from advisor.plan.layout import pool_zones
+from advisor.plan.nodes.node_groups import follows_pods
 from advisor.sizing.counts import MAX_CLUSTER_NODES, Effort, grow_from_sizes
 from advisor.sizing.group_roles import FEWEST_NODES
 

@@ -13,15 +13,11 @@ from advisor.cost.rates import get_region_rates
 from advisor.model import paths
 from advisor.model.derived_fields import may_shrink_below_load
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import NodePool
-from advisor.model.shapes import PodShape
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.sections.shapes import PodShape
 from advisor.model.vocabulary import NODE_POOL_KINDS, InstanceStore
-from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
-from advisor.plan.layout import pool_zones
-from advisor.plan.node_facts import lacks_karpenter_node_pools
-from advisor.plan.node_groups import follows_pods, place_desired_nodes
-from advisor.plan.node_pools import apply_launched_counts
-from advisor.plan.required_sizes import (
+from advisor.plan.capacity.comparison import ClusterCapacity, compute_cluster_capacity
+from advisor.plan.capacity.required_sizes import (
     PoolSize,
     add_placeholder_pods,
     compute_required_sizes,
@@ -31,8 +27,16 @@ from advisor.plan.required_sizes import (
     must_survive_without_launches,
     must_survive_zone_outage,
 )
-from advisor.plan.simulation import grow_until_scheduled, list_size_checks, simulate_design
-from advisor.plan.zone_capacity import needs_spare_nodes
+from advisor.plan.karpenter.node_pools import apply_launched_counts
+from advisor.plan.layout import pool_zones
+from advisor.plan.node_facts import lacks_karpenter_node_pools
+from advisor.plan.nodes.node_groups import follows_pods, place_desired_nodes
+from advisor.plan.nodes.zone_capacity import needs_spare_nodes
+from advisor.plan.placement.simulation import (
+    grow_until_scheduled,
+    list_size_checks,
+    simulate_design,
+)
 from advisor.scheduling import PodSet
 from advisor.scheduling.bounds import needs_own_node
 from advisor.sizing.allowances import (

@@ -10,13 +10,13 @@ from functools import cached_property, lru_cache
 from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog
-from advisor.decisions.disruption import choose_disruption
+from advisor.decisions.needs.disruption import choose_disruption
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.labels import SYSTEM_LABEL
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.values.labels import SYSTEM_LABEL
 from advisor.model.vocabulary import NODE_POOL_KINDS, Purchase
-from advisor.plan.required_sizes import must_keep_spare_nodes, must_survive_zone_outage
+from advisor.plan.capacity.required_sizes import must_keep_spare_nodes, must_survive_zone_outage
 from advisor.scheduling import count_pods_per_node, is_eligible
 from advisor.sizing.cheapest_types import MOST_FOR_SPOT, choose_cheapest_types
 from advisor.sizing.counts import (

@@ -11,8 +11,8 @@ from typing import Final, NamedTuple
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.labels import SYSTEM_LABEL
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.values.labels import SYSTEM_LABEL
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     Architecture,
@@ -22,10 +22,10 @@ from advisor.model.vocabulary import (
     OperatingSystem,
     PoolKind,
 )
-from advisor.plan.cluster_cidrs import POD_ADDRESSES_FROM_VPC
+from advisor.plan.addresses.cluster_cidrs import POD_ADDRESSES_FROM_VPC
+from advisor.plan.capacity.required_sizes import must_survive_zone_outage
 from advisor.plan.facts import uses_prefix_delegation
-from advisor.plan.pod_sets import collect_cluster_pods
-from advisor.plan.required_sizes import must_survive_zone_outage
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.scheduling import count_pods_per_node
 from advisor.sizing.allowances import is_sampled

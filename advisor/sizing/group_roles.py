@@ -7,14 +7,14 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.labels import SYSTEM_LABEL
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.values.labels import SYSTEM_LABEL
 from advisor.model.vocabulary import ApplicationVolume, Environment, OperatingSystem, PoolKind
-from advisor.plan.capacity import ClusterCapacity, PoolCapacity, compute_cluster_capacity
+from advisor.plan.capacity.comparison import ClusterCapacity, PoolCapacity, compute_cluster_capacity
+from advisor.plan.capacity.required_sizes import must_survive_zone_outage
+from advisor.plan.karpenter.node_pools import list_node_pools
 from advisor.plan.layout import pool_zones
-from advisor.plan.node_groups import has_placeholder_pods, is_reserved_for_addons
-from advisor.plan.node_pools import list_node_pools
-from advisor.plan.required_sizes import must_survive_zone_outage
+from advisor.plan.nodes.node_groups import has_placeholder_pods, is_reserved_for_addons
 from advisor.scheduling import PodSet, count_pods_per_node
 
 FEWEST_NODES: Final = 2

@@ -27,7 +27,7 @@ from advisor.catalog.instance_types import (
     prefer_newest,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     Environment,
@@ -37,15 +37,15 @@ from advisor.model.vocabulary import (
     PoolKind,
     Tool,
 )
+from advisor.plan.capacity.instance_ranges import uses_instance_categories
+from advisor.plan.capacity.node_templates import build_node_template
+from advisor.plan.capacity.required_sizes import must_hold_peak, must_keep_spare_nodes
 from advisor.plan.facts import max_pods_of_type, uses_prefix_delegation
-from advisor.plan.gpu_labels import declare_gpu_labels
-from advisor.plan.instance_ranges import uses_instance_categories
-from advisor.plan.node_groups import follows_pods
-from advisor.plan.node_templates import build_node_template
-from advisor.plan.pod_sets import collect_cluster_pods
-from advisor.plan.required_sizes import must_hold_peak, must_keep_spare_nodes
-from advisor.plan.simulation import SchedulingModel, simulate_model
-from advisor.plan.type_labels import get_instance_attribute
+from advisor.plan.nodes.gpu_labels import declare_gpu_labels
+from advisor.plan.nodes.node_groups import follows_pods
+from advisor.plan.nodes.type_labels import get_instance_attribute
+from advisor.plan.placement.simulation import SchedulingModel, simulate_model
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.scheduling import NodeTemplate, PodSet, count_nodes_at_least, count_pods_per_node
 from advisor.scheduling.bounds import count_fitting
 from advisor.sizing.allowances import SAMPLE_PODS, leaves_little_memory

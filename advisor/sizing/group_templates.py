@@ -6,11 +6,11 @@ from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.cost.rates import COMMITMENT_YEARS
-from advisor.decisions.autoscaler_switch import get_default_node_group_kind
+from advisor.decisions.patches.autoscaler_switch import get_default_node_group_kind
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool, Purchases, Taint
-from advisor.model.labels import SYSTEM_TAINT
-from advisor.model.shapes import has_only_totals
+from advisor.model.sections.infrastructure import NodePool, Purchases, Taint
+from advisor.model.sections.shapes import has_only_totals
+from advisor.model.values.labels import SYSTEM_TAINT
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     ImageFamily,
@@ -21,7 +21,7 @@ from advisor.model.vocabulary import (
     Purchase,
     TaintEffect,
 )
-from advisor.plan.node_groups import is_reserved_for_addons
+from advisor.plan.nodes.node_groups import is_reserved_for_addons
 
 _SYSTEM_ROOT_GIB: Final = 32
 _SYSTEM_EXPECTED_ROOT_GIB: Final = 20

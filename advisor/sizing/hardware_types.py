@@ -16,10 +16,10 @@ from advisor.catalog.instance_types import (
     list_priced_types,
     shares_cpu,
 )
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import Architecture, InstanceStore
-from advisor.plan.gpu_labels import DECLARABLE_GPU_LABELS, is_true_of
-from advisor.plan.type_labels import type_meets
+from advisor.plan.nodes.gpu_labels import DECLARABLE_GPU_LABELS, is_true_of
+from advisor.plan.nodes.type_labels import type_meets
 from advisor.sizing.pod_groups import NodeNeeds
 
 _STORAGE_SERIES: Final = ("i", "im", "is")

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
-from advisor.plan.pod_sets import ClusterPods, collect_cluster_pods
+from advisor.plan.pods.pod_sets import ClusterPods, collect_cluster_pods
 
 _SIZING_FIELDS: Final[dict[str, Any]] = {
     **dict.fromkeys(("goals", "workload", "placement", "provisioner", "kubernetes"), True),

@@ -8,11 +8,14 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import Environment, NodeAutoscaler, PoolKind, Tool
-from advisor.plan.capacity import ClusterCapacity, compute_cluster_capacity
+from advisor.plan.capacity.comparison import ClusterCapacity, compute_cluster_capacity
+from advisor.plan.capacity.required_sizes import (
+    must_keep_spare_nodes,
+    must_survive_without_launches,
+)
 from advisor.plan.layout import pool_zones
-from advisor.plan.required_sizes import must_keep_spare_nodes, must_survive_without_launches
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.sizing.group_roles import FEWEST_NODES, choose_smallest_sizes, rank_group_role
 

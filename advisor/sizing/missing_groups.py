@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import NODE_POOL_KINDS, InstanceStore, PoolKind, Purchase
-from advisor.plan.node_templates import build_node_templates
-from advisor.plan.pod_sets import collect_cluster_pods
+from advisor.plan.capacity.node_templates import build_node_templates
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.scheduling import count_pods_per_node
 from advisor.sizing.counts import with_node_groups
 from advisor.sizing.group_sizing import GroupSizer, enlarge_root

@@ -8,18 +8,18 @@ from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog, InstanceType
 from advisor.catalog.instance_types import list_priced_types
-from advisor.model.shapes import LabelRequirement, PodShape
+from advisor.model.sections.shapes import LabelRequirement, PodShape
 from advisor.model.text import printable
 from advisor.model.vocabulary import NODE_POOL_KINDS, InstanceStore, PoolKind
-from advisor.plan.gpu_labels import GPU_MEMORY_LABEL, GPU_PRODUCT_LABELS
-from advisor.plan.instance_store import measure_local_disk_gib
-from advisor.plan.pending_reasons import format_requirement
-from advisor.plan.type_labels import (
+from advisor.plan.nodes.gpu_labels import GPU_MEMORY_LABEL, GPU_PRODUCT_LABELS
+from advisor.plan.nodes.instance_store import measure_local_disk_gib
+from advisor.plan.nodes.type_labels import (
     find_label_owner,
     find_type_label,
     get_instance_attribute,
     type_meets,
 )
+from advisor.plan.placement.pending_reasons import format_requirement
 from advisor.sizing.pod_groups import NodeNeeds, is_positive
 from advisor.sizing.unschedulable import MAX_REASON, UnschedulableWorkloadError
 

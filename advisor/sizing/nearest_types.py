@@ -16,7 +16,7 @@ from advisor.catalog.instance_types import (
 )
 from advisor.catalog.limits import InstanceType
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.plan.layout import pool_zones
 from advisor.sizing.group_sizing import GroupSizer
 from advisor.sizing.hardware_types import suits_settings

@@ -10,16 +10,16 @@ from typing import NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.catalog.limits import InstanceType
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import NodePool
+from advisor.model.imported.assumed_fields import is_stand_in
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import NODE_POOL_KINDS, PoolKind
-from advisor.plan.capacity import compute_cluster_capacity
+from advisor.plan.capacity.comparison import compute_cluster_capacity
+from advisor.plan.capacity.node_templates import build_node_template
+from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.plan.facts import is_limited_by_addresses
-from advisor.plan.node_groups import is_reserved_for_addons
-from advisor.plan.node_templates import build_node_template
-from advisor.plan.pod_sets import collect_cluster_pods
-from advisor.plan.required_sizes import is_workload_assumed
+from advisor.plan.nodes.node_groups import is_reserved_for_addons
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.scheduling import NodeTemplate, PodSet, Resources, count_pods_per_node, is_eligible
 from advisor.sizing.group_roles import list_dedicated_groups
 from advisor.sizing.node_fill import NodeFill, fill_node, sum_requests

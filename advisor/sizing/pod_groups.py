@@ -8,14 +8,18 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final, NamedTuple, TypeVar
 
-from advisor.model.infrastructure import Taint
-from advisor.model.labels import is_subdomain_of, is_valid_label_key, is_valid_label_value
-from advisor.model.shapes import LabelRequirement, PodShape
+from advisor.model.queries.workload_kinds import allows_only_spot
+from advisor.model.sections.infrastructure import Taint
+from advisor.model.sections.shapes import LabelRequirement, PodShape
+from advisor.model.values.labels import is_subdomain_of, is_valid_label_key, is_valid_label_value
 from advisor.model.vocabulary import Architecture, InstanceStore, OperatingSystem, TaintEffect
-from advisor.model.workload_kinds import allows_only_spot
-from advisor.plan.addon_pods import ADDON_PREFIX
-from advisor.plan.gpu_labels import GPU_LABEL_PREFIXES
-from advisor.plan.type_labels import ARCHITECTURE_LABELS, follows_from_type, get_instance_attribute
+from advisor.plan.nodes.gpu_labels import GPU_LABEL_PREFIXES
+from advisor.plan.nodes.type_labels import (
+    ARCHITECTURE_LABELS,
+    follows_from_type,
+    get_instance_attribute,
+)
+from advisor.plan.pods.addon_pods import ADDON_PREFIX
 from advisor.scheduling import PodSet, tolerates
 from advisor.scheduling.bounds import needs_own_node
 from advisor.scheduling.cluster import ZONE_LABELS

@@ -7,15 +7,15 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final, NamedTuple
 
-from advisor.model.shapes import has_only_totals
+from advisor.model.sections.shapes import has_only_totals
 from advisor.model.vocabulary import NODE_POOL_KINDS, NodeAutoscaler
-from advisor.plan.addon_pods import is_karpenter_controller
-from advisor.plan.node_groups import follows_pods
-from advisor.plan.required_sizes import (
+from advisor.plan.capacity.required_sizes import (
     must_hold_peak,
     must_keep_spare_nodes,
     must_survive_zone_outage,
 )
+from advisor.plan.nodes.node_groups import follows_pods
+from advisor.plan.pods.addon_pods import is_karpenter_controller
 from advisor.scheduling import NodeTemplate, PodSet, Resources, count_pods_per_node
 from advisor.scheduling.bounds import count_fitting, find_limit_per_node
 from advisor.sizing.allowances import MEMORY_MARGIN, lacks_memory

@@ -14,10 +14,10 @@ from advisor.catalog.instance_types import (
     list_replacements,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.layout import pool_zones
-from advisor.plan.pod_sets import collect_cluster_pods
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.scheduling import count_pods_per_node
 from advisor.sizing.allowances import leaves_little_memory
 from advisor.sizing.counts import Effort, count_nodes

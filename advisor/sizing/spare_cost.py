@@ -10,9 +10,9 @@ from advisor.cost.estimate import bill
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import is_imported
+from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.vocabulary import ZoneLossCapacity
-from advisor.model.zone_goals import CAPACITY_FIELD
-from advisor.plan.required_sizes import must_keep_spare_nodes
+from advisor.plan.capacity.required_sizes import must_keep_spare_nodes
 from advisor.sizing.counts import Effort, count_nodes
 
 

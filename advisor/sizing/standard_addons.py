@@ -8,8 +8,8 @@ from typing import Any, Final
 from advisor import presets
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
-from advisor.model.team_addons import TEAM, TEAM_ADDON_PURPOSES
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.queries.team_addons import TEAM, TEAM_ADDON_PURPOSES
 
 _SECTIONS: Final = (
     "regions", "storage", "identity", "security", "observability", "addons", "upgrades", "mesh",

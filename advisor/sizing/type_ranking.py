@@ -15,10 +15,10 @@ from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
-from advisor.plan.node_templates import build_node_template, build_node_templates
-from advisor.plan.pod_sets import collect_cluster_pods, compute_peak_requests
+from advisor.plan.capacity.node_templates import build_node_template, build_node_templates
+from advisor.plan.pods.pod_sets import collect_cluster_pods, compute_peak_requests
 from advisor.scheduling import NodeTemplate
 from advisor.sizing.allowances import is_sampled
 from advisor.sizing.counts import (

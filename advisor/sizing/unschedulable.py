@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from typing import Final
 
 from advisor.errors import AdvisorError, ExitCode
-from advisor.model.shapes import STATED_PODS, PodShape
+from advisor.model.sections.shapes import STATED_PODS, PodShape
 from advisor.model.text import printable
-from advisor.plan.gpu_labels import DECLARABLE_GPU_LABELS, GPU_LABEL_PREFIXES
-from advisor.plan.pending_reasons import explain_pending, explain_unplaceable
-from advisor.plan.pod_sets import AVERAGE_PODS
-from advisor.plan.simulation import Verdict
+from advisor.plan.nodes.gpu_labels import DECLARABLE_GPU_LABELS, GPU_LABEL_PREFIXES
+from advisor.plan.placement.pending_reasons import explain_pending, explain_unplaceable
+from advisor.plan.placement.simulation import Verdict
+from advisor.plan.pods.pod_sets import AVERAGE_PODS
 from advisor.scheduling import NodeTemplate, PendingCause, PodSet, is_eligible
 from advisor.scheduling.cluster import ZONE_LABELS
 from advisor.scheduling.eligibility import iter_label_requirements

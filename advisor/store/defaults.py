@@ -17,7 +17,7 @@ from advisor.store.files import format_path, lock_folder, read_file, write_file
 from advisor.store.project import Project, list_project_folders
 
 if TYPE_CHECKING:
-    from advisor.model.defaults import DefaultsFile
+    from advisor.model.documents.defaults import DefaultsFile
 
 USER_FILE: Final = "defaults.yaml"
 TEAM_FILE: Final = ".k8s-advisor-defaults.yaml"
@@ -71,9 +71,9 @@ def _parse_defaults(text: str, path: Path) -> Tree:
 
 def _validate_text(text: str, path: Path) -> DefaultsFile:
     # Imported lazily: most users have no defaults.
-    from advisor.model.defaults import DefaultsFile
-    from advisor.model.document import validate
-    from advisor.model.validation_errors import InvalidDesign
+    from advisor.model.documents.defaults import DefaultsFile
+    from advisor.model.documents.document import validate
+    from advisor.model.documents.validation_errors import InvalidDesign
 
     try:
         return validate(DefaultsFile, parse_yaml(text, name=str(path)))
@@ -102,8 +102,10 @@ def update_user_defaults(home: Path, update: Callable[[Tree], Tree]) -> str:
 
 
 def _edit_text(text: str, old: Tree, new: Tree, path: Path) -> str:
-    from advisor.model.comment_anchors import restore_comments  # few commands save defaults
-    from advisor.model.document import edit_yaml, emit_yaml
+    from advisor.model.documents.comment_anchors import (
+        restore_comments,  # few commands save defaults
+    )
+    from advisor.model.documents.document import edit_yaml, emit_yaml
 
     if _CONTENT.search(text):
         edited = edit_yaml(text, dict(_iter_changes(old, new, "")))

@@ -594,13 +594,13 @@ def parse_saved_design(saved: SavedDesignFile, data: bytes) -> Design:
 
 
 def _parse_design(data: bytes, name: str) -> Design:
-    from advisor.model.document import read_design
+    from advisor.model.documents.document import read_design
 
     return read_design(data, name)
 
 
 def _serialize_design(design: Design) -> str:
-    from advisor.model.document import write_design
+    from advisor.model.documents.document import write_design
 
     return write_design(design)
 

@@ -28,7 +28,7 @@ from advisor.store.files import (
 
 if TYPE_CHECKING:
     from advisor.model.design import Design
-    from advisor.model.source_location import SourceLocation
+    from advisor.model.sections.source_location import SourceLocation
 
 FOLDER: Final = "origins"
 

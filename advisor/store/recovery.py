@@ -36,7 +36,9 @@ class RecoveredDesign(NamedTuple):
 
     def design(self) -> Design:
         """Parse the recovered text as a design."""
-        from advisor.model.document import read_design  # the wizard lists the work before that
+        from advisor.model.documents.document import (
+            read_design,  # the wizard lists the work before that
+        )
 
         return read_design(self.text, f"recovered {self.origin or 'design'}")
 
@@ -63,7 +65,7 @@ class Autosave:
         Raises:
             StorageError: the write failed. The previous autosave is intact.
         """
-        from advisor.model.document import write_design
+        from advisor.model.documents.document import write_design
 
         self._acquire_lock()
         recovery = RecoveredDesign(self._id, origin, digest, self._clock(), write_design(work))

@@ -15,14 +15,14 @@ from advisor.debug import log_debug
 from advisor.errors import AdvisorError, DocumentError, NotFoundError
 from advisor.model.base import RegionName
 from advisor.model.design import RuleId
-from advisor.model.parse import PathPart, SourcePosition, decode_text
-from advisor.model.text import printable
-from advisor.model.validation_errors import (
+from advisor.model.documents.validation_errors import (
     ValidationProblem,
     explain_validation_error,
     format_problems,
     resolve_error_path,
 )
+from advisor.model.parse import PathPart, SourcePosition, decode_text
+from advisor.model.text import printable
 from advisor.model.vocabulary import RuleProfile
 from advisor.store.files import SETTINGS_FILE, get_data_folder, read_file
 

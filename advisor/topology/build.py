@@ -14,7 +14,7 @@ from itertools import combinations
 from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler, ServiceDns, TargetType
-from advisor.plan.applications import ApplicationModel
+from advisor.plan.pods.applications import ApplicationModel
 from advisor.scenarios import Outcome, evaluate_scenarios
 from advisor.scenarios.assessment import assess_failure
 from advisor.scenarios.cluster import RunningCluster

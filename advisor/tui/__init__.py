@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from advisor.explore import SearchContext
     from advisor.inputs import LoadedDesign
     from advisor.model.design import Design
-    from advisor.model.source_location import SourceLocation
+    from advisor.model.sections.source_location import SourceLocation
     from advisor.model.vocabulary import Tool
     from advisor.rules import RuleBook
     from advisor.session import DesignEvaluator
@@ -137,7 +137,7 @@ def run(opening: WizardContext | EarlyStart) -> WizardResult:
         AdvisorError: No usable terminal is attached.
     """
     require_terminal()
-    from advisor.tui.app import AdvisorApp
+    from advisor.tui.application.app import AdvisorApp
 
     gc.freeze()  # or a collection scans all that was loaded, just before the first paint
     return AdvisorApp(opening).run_to_end()

@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING, Any
 from textual.message import Message
 
 from advisor.evaluate import Evaluation
-from advisor.tui.questions import WizardQuestion
+from advisor.tui.questions.question import WizardQuestion
 
 if TYPE_CHECKING:
     from advisor.actions.problems import Problem
-    from advisor.tui.answer_rows import AnswerRow
-    from advisor.tui.field_lookup import QuestionLocation
+    from advisor.tui.questions.answer_rows import AnswerRow
+    from advisor.tui.questions.field_lookup import QuestionLocation
 
 
 @dataclass(eq=False, repr=False)

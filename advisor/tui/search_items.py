@@ -12,17 +12,17 @@ from textual.content import Content
 
 from advisor import decisions
 from advisor.decisions import Decision
-from advisor.decisions.question_names import list_questions
-from advisor.decisions.question_search import index_question
-from advisor.decisions.unmodeled_topics import UNMODELED_TOPICS, UnmodeledTopic
-from advisor.recommend.answers import get_question
+from advisor.decisions.lookup.question_names import list_questions
+from advisor.decisions.lookup.question_search import index_question
+from advisor.decisions.lookup.unmodeled_topics import UNMODELED_TOPICS, UnmodeledTopic
+from advisor.recommend.answers.applying import get_question
 from advisor.rules import State
 from advisor.rules.search import build_search_entry
 from advisor.search import SearchEntry, SearchIndex
-from advisor.tui.answer_status import fill_in_empty_answer
-from advisor.tui.field_lookup import find_node_group
-from advisor.tui.questions import WizardQuestion, build_question
-from advisor.tui.step_questions import STEP_TITLES
+from advisor.tui.questions.answer_status import fill_in_empty_answer
+from advisor.tui.questions.field_lookup import find_node_group
+from advisor.tui.questions.question import WizardQuestion, build_question
+from advisor.tui.questions.step_questions import STEP_TITLES
 from advisor.tui.widgets.cost_rows import iter_cost_rows
 from advisor.tui.widgets.detail_list import pad_or_truncate
 

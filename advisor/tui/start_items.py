@@ -229,7 +229,7 @@ def _describe_copies(copies: Sequence[StartItem], clusters: Sequence[StartItem])
     """Say so if the fold hides a design that differs from the folder's."""
     if not copies:
         return ""
-    from advisor.model.folder_design import list_different_fields  # needs the engine
+    from advisor.model.documents.folder_design import list_different_fields  # needs the engine
 
     for cluster in clusters:
         for copy in (each for each in copies if each.name in cluster.copies):
@@ -279,7 +279,7 @@ def _build_cluster_item(cluster: LocalCluster, saved: Sequence[DesignListEntry])
 def _build_folder_item(
     source: LoadedDesign, folder: Path, saved: Sequence[DesignListEntry]
 ) -> StartItem:
-    from advisor.model.folder_design import is_same_cluster  # needs the engine
+    from advisor.model.documents.folder_design import is_same_cluster  # needs the engine
 
     copies = (e.name for e in saved if e.design and is_same_cluster(e.design, source.design))
     return StartItem(
@@ -311,7 +311,7 @@ def _build_saved_design_item(
     if entry.problem is not None:
         note = f"✖ {entry.problem.message.splitlines()[0]}"
     elif entry.design is not None:
-        from advisor.tui.platform_line import name_platform
+        from advisor.tui.rendering.platform_line import name_platform
 
         if _is_behind_folder(entry, store):
             note = "behind its folder"
@@ -322,7 +322,7 @@ def _build_saved_design_item(
 
 def summarize_unsaved_work(changes: Sequence[DecisionDifferenceRow], design: Design) -> str:
     """Summarize unsaved work by its first change, or else by platform, pod count and region."""
-    from advisor.tui.platform_line import name_platform
+    from advisor.tui.rendering.platform_line import name_platform
 
     if not changes:
         return f"{name_platform(design)}, {design.workload.pods} pods, {design.placement.region}"

@@ -19,8 +19,8 @@ from typing import Any, Final
 from advisor.catalog.removed_options import OptionType
 from advisor.catalog.support import UpgradeBreakingChange
 from advisor.formats.importing.component_options import list_component_options
-from advisor.model.assumed_fields import is_path_prefix, split_field_path
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_path_prefix, split_field_path
 from advisor.versions import parse_version
 
 Place = tuple[str | int, ...]

@@ -10,8 +10,8 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.formats.reader_context import slugify_name
-from advisor.model.assumed_fields import Certainty, is_assumed, knowledge
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import Certainty, is_assumed, knowledge
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
 from advisor.versions import parse_major_minor
 

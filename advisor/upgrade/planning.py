@@ -14,8 +14,8 @@ from advisor.catalog import Catalog
 from advisor.catalog.support import AddonVersion, UpgradeBreakingChange, UpgradeConfigFix
 from advisor.changes.rollout_time import count_rolling_update_batches
 from advisor.errors import AdvisorError
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
 from advisor.upgrade.evidence import (

@@ -7,8 +7,8 @@ from typing import Final, NamedTuple
 from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
-from advisor.plan.autoscaling import settle_cluster
-from advisor.plan.simulation import Method
+from advisor.plan.placement.autoscaling import settle_cluster
+from advisor.plan.placement.simulation import Method
 from advisor.scheduling import BlockedEviction, PodSet, roll_nodes
 from advisor.scheduling.drain import find_permanent_block
 

@@ -18,9 +18,9 @@ from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.dollars import subtract_rounded
-from advisor.model.shapes import PodShape
-from advisor.plan.simulation import count_growth_step
-from advisor.plan.sizing import find_smallest_satisfying
+from advisor.model.sections.shapes import PodShape
+from advisor.plan.capacity.sizing import find_smallest_satisfying
+from advisor.plan.placement.simulation import count_growth_step
 from advisor.scenarios import Outcome, ScenarioResult, ScenarioResults, evaluate_scenarios
 from advisor.scenarios.assessment import Assessment
 from advisor.whatif.remedies import Remedy, build_minimum_size_remedy, iter_remedies

@@ -10,8 +10,8 @@ from typing import Any, Final, NamedTuple
 from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.vocabulary import PoolKind
-from advisor.plan.allocatable import compute_allocatable_storage_mib
-from advisor.plan.simulation import SchedulingModel, grow_for_pending_pods
+from advisor.plan.capacity.allocatable import compute_allocatable_storage_mib
+from advisor.plan.placement.simulation import SchedulingModel, grow_for_pending_pods
 from advisor.scenarios.rescheduling import NodeLoss, Rescheduling, find_worst_outcome
 from advisor.scheduling import (
     NodeTemplate,

@@ -9,7 +9,7 @@ from advisor.model.design import Design
 from advisor.model.vocabulary import TargetType
 from advisor.plan.layout import pool_zones
 from advisor.plan.provisioning import uses_auto_scaling_groups
-from advisor.plan.replication import list_additional_cluster_regions
+from advisor.plan.traffic.replication import list_additional_cluster_regions
 from advisor.scenarios.assessment import Assessment
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.failure import ELB_API, LAUNCHES, PUBLIC_REGISTRIES, REGISTRIES, STS

@@ -10,12 +10,13 @@ from advisor.addons.capacity import list_static_pools
 from advisor.catalog import Catalog
 from advisor.catalog.instance_types import add_spot_substitutes
 from advisor.changes import Change
-from advisor.decisions.geographies import suggest_second_region
-from advisor.decisions.region_changes import default_zones, make_region_mode_patcher
-from advisor.model.assumed_fields import is_assumed
+from advisor.changes.update_behavior import get_update_behavior, keep_control_plane_zones
+from advisor.decisions.patches.geographies import suggest_second_region
+from advisor.decisions.patches.region_changes import default_zones, make_region_mode_patcher
 from advisor.model.design import Design, is_imported
-from advisor.model.existing_egress import list_fixed_subnets
-from advisor.model.infrastructure import NodePool
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.existing_egress import list_fixed_subnets
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     ApplicationVolume,
     LoadBalancerKind,
@@ -23,12 +24,11 @@ from advisor.model.vocabulary import (
     ServiceDns,
 )
 from advisor.plan.layout import control_plane_zones, deduplicate
-from advisor.plan.node_groups import launches_for_pods
+from advisor.plan.nodes.node_groups import launches_for_pods
+from advisor.plan.nodes.zone_capacity import loses_autoscaler
 from advisor.plan.provisioning import uses_single_nat_gateway
-from advisor.plan.replication import list_additional_cluster_regions
-from advisor.plan.traffic import worker_zones
-from advisor.plan.zone_capacity import loses_autoscaler
-from advisor.update_behavior import get_update_behavior, keep_control_plane_zones
+from advisor.plan.traffic.data_transfer import worker_zones
+from advisor.plan.traffic.replication import list_additional_cluster_regions
 
 _ZONES: Final = 3
 _MEMBERS: Final = 3

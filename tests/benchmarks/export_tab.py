@@ -13,8 +13,8 @@ from pathlib import Path
 
 from advisor import api
 from advisor.inputs import InputOptions
-from advisor.tui.app import AdvisorApp
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
 
 _POLL_SECONDS = 0.1
 _IDLE_SHARE = 0.1

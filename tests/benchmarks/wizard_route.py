@@ -17,9 +17,9 @@ from textual import events
 
 from advisor import api
 from advisor.inputs import InputOptions
-from advisor.tui.app import AdvisorApp
-from advisor.tui.background import BackgroundSearch
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.threads.background import BackgroundSearch
 
 _BEAT_SECONDS = 0.01
 _QUIET_BEATS = 30

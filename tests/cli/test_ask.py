@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from advisor.cli import dialogue
-from advisor.cli.dialogue import parse_answer
+from advisor.cli.creating import dialogue
+from advisor.cli.creating.dialogue import parse_answer
 from advisor.decisions import find_decision_by_path
 from advisor.errors import AdvisorError, ExitCode
 from advisor.model.vocabulary import Environment

@@ -4,10 +4,10 @@ import pytest
 
 from advisor import decisions, presets
 from advisor.catalog import bundled
-from advisor.cli.dialogue import parse_answer
+from advisor.cli.creating.dialogue import parse_answer
 from advisor.decisions import Input
+from advisor.decisions.lookup.typed_values import format_answer, parse_file_value
 from advisor.decisions.notation import STRUCTURED_INPUTS
-from advisor.decisions.typed_values import format_answer, parse_file_value
 from advisor.errors import AdvisorError, ExitCode
 from advisor.formats.writing import export
 from advisor.model import paths

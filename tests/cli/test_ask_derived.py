@@ -8,10 +8,10 @@ import pytest
 import yaml
 
 from advisor import presets
-from advisor.cli.dialogue import list_applicable_questions
+from advisor.cli.creating.dialogue import list_applicable_questions
 from advisor.model import paths
 from advisor.model.derived_fields import list_given_fields, remove_record
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.session import Session
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose

@@ -11,7 +11,7 @@ import pytest
 from advisor import presets
 from advisor.errors import ExitCode
 from advisor.model import paths
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from tests.cli.conftest import DESIGN, Done, Run
 
 KEYS = {"rule", "severity", "title", "message", "path", "refused_by", "state"}

@@ -5,9 +5,9 @@ import json
 import pytest
 
 from advisor import presets
-from advisor.cli.dialogue import list_applicable_questions
+from advisor.cli.creating.dialogue import list_applicable_questions
 from advisor.model import paths
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
 from advisor.store.defaults import TEAM_FILE
 from advisor.store.designs import DesignStore

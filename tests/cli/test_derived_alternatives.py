@@ -9,7 +9,7 @@ import yaml
 
 from advisor import api
 from advisor.actions.new_design import suggest_designs
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.model.vocabulary import Environment, NetworkAccess
 from advisor.report.layout.screen import Screen
 from advisor.report.new_design import label_suggestion

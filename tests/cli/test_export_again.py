@@ -261,6 +261,6 @@ def test_nothing_is_written_if_the_change_cannot_be_described(run, tmp_path, mon
     def fail(*_):
         raise StorageError("The notice failed.")
 
-    monkeypatch.setattr("advisor.cli.export_folder.build_folder_notice", fail)
+    monkeypatch.setattr("advisor.cli.sharing.export_folder.build_folder_notice", fail)
     assert run("export", "kops", "dev", "-o", "infra/").code == 2
     assert not (tmp_path / "infra").exists()

@@ -15,7 +15,7 @@ from advisor.actions.export_history.earlier_export import read_earlier_export
 from advisor.catalog import bundled
 from advisor.errors import StorageError
 from advisor.formats.writing import export
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from advisor.store.output_folder import RECORD
 from tests.support.exported_folders import answer_preset, list_text
 from tests.support.field_edits import compare_files

@@ -11,12 +11,12 @@ import yaml
 
 from advisor import presets
 from advisor.catalog import bundled
-from advisor.cli import open as open_command
+from advisor.cli.creating import open as open_command
 from advisor.errors import ExitCode
 from advisor.formats import writing as exporters
 from advisor.formats.coverage import State
 from advisor.formats.input_files import DESIGN_FILE
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from advisor.tui import WizardResult
 from tests.cli.conftest import Run
 from tests.support.design_corpus import EKS

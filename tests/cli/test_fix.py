@@ -9,7 +9,7 @@ import pytest
 
 from advisor import presets
 from advisor.errors import ExitCode
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from tests.cli.conftest import DESIGN, Run
 
 BAD = (

@@ -9,7 +9,7 @@ import pytest
 from advisor import api
 from advisor.model import paths
 from advisor.model.design_gaps import add_gaps
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.model.gaps import Gap, GapKind
 from advisor.report.wording.gaps import describe_gaps
 from tests.support.dates import TODAY

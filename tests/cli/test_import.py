@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from advisor.errors import ExitCode
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from tests.cli.conftest import Run
 from tests.unit.formats.same_cluster.cluster import Cluster
 from tests.unit.formats.same_cluster.terraform import write_resources

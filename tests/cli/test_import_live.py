@@ -15,7 +15,7 @@ import pytest
 
 from advisor.errors import ExitCode
 from advisor.formats.live import policy
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from tests.cli.conftest import Run
 from tests.support import aws_services as aws
 from tests.support.aws_services import AwsServices, aws_services, of, sign_in

@@ -12,8 +12,8 @@ from advisor.api import Context
 from advisor.errors import AdvisorError
 from advisor.inputs import InputOptions
 from advisor.mcp.tools import AdvisorTools
-from advisor.model.document import read_design
-from advisor.tui.startup import prepare_wizard
+from advisor.model.documents.document import read_design
+from advisor.tui.application.startup import prepare_wizard
 from tests.support.root_module import MAIN, NODE_GROUP, plan_json, write_module
 
 INFRA = Path("infra")

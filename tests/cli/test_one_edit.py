@@ -7,16 +7,16 @@ from pathlib import Path
 import pytest
 
 from advisor import api, decisions, presets
-from advisor.decisions.typed_values import format_answer
+from advisor.decisions.lookup.typed_values import format_answer
 from advisor.model import paths
 from advisor.model.derived_fields import list_given_fields, remove_record
-from advisor.model.document import read_design, write_design
-from advisor.recommend.answers import get_question
+from advisor.model.documents.document import read_design, write_design
+from advisor.recommend.answers.applying import get_question
 from advisor.recommend.layouts import uses_spot
 from advisor.session import Session
+from tests.unit.recommend.edits.test_edit_properties import list_fixes
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
-from tests.unit.recommend.test_edit_properties import list_fixes
 
 pytestmark = pytest.mark.slow
 

@@ -17,7 +17,7 @@ from advisor.formats.steps.command_blocks import format_steps
 from advisor.formats.steps.scripts import render_single_script
 from advisor.formats.terraform.takeover.instructions import build_header
 from advisor.formats.writing import export
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from advisor.model.paths import replace
 from tests.support.aws_services import aws_services, sign_in
 from tests.support.exported_folders import answer_preset

@@ -12,7 +12,7 @@ from advisor.errors import AdvisorError
 from advisor.formats import writing
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model import paths
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from tests.support import tool_verdicts
 from tests.support.field_edits import build_cluster, compare_files
 from tests.support.formatters import reformat_folder

@@ -119,7 +119,7 @@ def test_files_of_the_server_are_not_opened_from_a_browser(
 ) -> None:
     from advisor.api import Context
     from advisor.inputs import InputOptions
-    from advisor.tui.startup import prepare_wizard
+    from advisor.tui.application.startup import prepare_wizard
 
     monkeypatch.setenv("TEXTUAL_DRIVER", "textual.drivers.web_driver:WebDriver")
     opened = prepare_wizard(Context.create(home=home), None, InputOptions()).load

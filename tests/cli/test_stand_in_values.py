@@ -11,7 +11,7 @@ from advisor.actions.loading.load import load
 from advisor.actions.opened.waivers import locate_baseline
 from advisor.cost.assumed_usage import split_assumed_usage
 from advisor.model import paths
-from advisor.model.unknown_inputs import qualify_name
+from advisor.model.imported.unknown_inputs import qualify_name
 from advisor.plan.resources import ResourceKind
 from advisor.report.architecture import build_architecture
 from advisor.report.architecture.zone_failure import mark_zone_failure

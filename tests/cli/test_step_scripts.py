@@ -12,7 +12,7 @@ from advisor.formats.steps.calls import Expansion, call_function, call_program
 from advisor.formats.steps.scripts import render_single_script
 from advisor.formats.steps.step import Procedure, Step
 from advisor.formats.terraform.planner.plans import TERRAFORM
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from advisor.store.files import get_data_folder
 from tests.support.existing_clusters import EKSCTL
 from tests.support.exported_folders import answer_preset

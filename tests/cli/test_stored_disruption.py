@@ -5,7 +5,7 @@ import yaml
 
 from advisor import presets
 from advisor.__main__ import main
-from advisor.model.comments import write_keeping_comments
+from advisor.model.documents.comments import write_keeping_comments
 from tests.cli.test_what_runs import build_job
 
 

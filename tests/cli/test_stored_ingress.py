@@ -14,10 +14,10 @@ from advisor.catalog import bundled
 from advisor.changes.guards import list_losses
 from advisor.formats import writing
 from advisor.model import paths
-from advisor.model.baseline import record_baseline
 from advisor.model.design import Design
-from advisor.model.document import read_design, write_design
-from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+from advisor.model.documents.baseline import record_baseline
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from tests.support.diagrams import evaluate_design, load_rules
 from tests.support.exported_folders import answer_preset, list_text, read_values
 

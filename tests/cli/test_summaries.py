@@ -13,8 +13,8 @@ import pytest
 
 from advisor.actions.input_spec import ENVIRONMENTS
 from advisor.cli import COMMANDS, root
+from advisor.cli.creating.propose import propose as propose_command
 from advisor.cli.help import EXAMPLES
-from advisor.cli.propose import propose as propose_command
 from advisor.model.vocabulary import Environment
 from advisor.rules import State
 from advisor.scenarios import load_scenarios

@@ -12,11 +12,11 @@ import pytest
 from advisor import api
 from advisor.actions.export.design_file import DesignPlace
 from advisor.actions.import_ import import_files
-from advisor.decisions.field_titles import name_setting
+from advisor.decisions.wording.field_titles import name_setting
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.inputs import InputOptions
 from advisor.model import paths
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.store.designs import DesignStore
 from advisor.store.output_folder import COPIES_FOLDER, RECORD
 from tests.support.exported_folders import PRESET_TARGETS, answer_preset

@@ -15,7 +15,7 @@ from advisor.catalog import bundled
 from advisor.formats.importing.stand_ins import Template
 from advisor.formats.yaml.documents import parse_documents
 from advisor.model import paths
-from advisor.model.assumed_fields import Certainty, knowledge
+from advisor.model.imported.assumed_fields import Certainty, knowledge
 
 EKSCTL = """\
 apiVersion: eksctl.io/v1alpha5

@@ -11,7 +11,7 @@ import yaml
 
 from advisor import presets
 from advisor.model import paths
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from tests.cli.test_terraform import MAIN
 from tests.support.running_clusters import KOPS_1_30
 from tests.support.step_scripts import read_scripts

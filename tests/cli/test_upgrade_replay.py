@@ -14,7 +14,7 @@ import pytest
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from tests.support.exported_folders import answer_preset
 from tests.support.tool_models import configurations
 from tests.support.tool_models.bash import run_in_shell

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from tests.support.exported_folders import ExportedFolder
 from tests.support.pasting import join_block
 

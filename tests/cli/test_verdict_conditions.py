@@ -10,14 +10,19 @@ from advisor import api
 from advisor.__main__ import main
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from tests.support.dates import TODAY
-from tests.unit.plan.test_installed_software_cases import (
+from tests.unit.plan.nodes.test_installed_software_cases import (
     KOPS_GPU,
     SCALER,
     kops,
 )
-from tests.unit.plan.test_prerequisite_cases import GPU, NO_AUTOSCALER, PREPARED, describe_pods
+from tests.unit.plan.placement.test_prerequisite_cases import (
+    GPU,
+    NO_AUTOSCALER,
+    PREPARED,
+    describe_pods,
+)
 
 
 @pytest.fixture

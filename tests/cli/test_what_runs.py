@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from advisor import api, presets
-from advisor.cli.new import adapt_design
+from advisor.cli.creating.new import adapt_design
 from advisor.model import paths
 from advisor.report.wording.open_needs import describe_open_needs
 from tests.support.node_pools import build_deployment, build_node_pool, list_exported_objects

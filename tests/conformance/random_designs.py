@@ -27,7 +27,7 @@ from advisor.evaluate import Evaluation, evaluate
 from advisor.formats.writing import Export, export, targets
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from advisor.rules import RuleBook
 from tests.support.access_designs import OIDC, ROLES
 from tests.support.account_designs import BOUNDARY, TAGS

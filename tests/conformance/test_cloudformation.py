@@ -37,8 +37,8 @@ from tests.support.design_corpus import Advice, designs
 from tests.support.exported_folders import answer_preset, list_text
 from tests.support.oracles import cfn_lint, get_region
 from tests.support.programs import require_program
+from tests.unit.formats.aws.writing.test_addon_permissions import CERT_MANAGER, IRSA
 from tests.unit.formats.cloudformation.test_export import VARIANTS
-from tests.unit.formats.eks.test_addon_permissions import CERT_MANAGER, IRSA
 
 pytestmark = pytest.mark.conformance
 

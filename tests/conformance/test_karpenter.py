@@ -11,12 +11,12 @@ import yaml
 from advisor import api, presets
 from advisor.catalog import bundled
 from advisor.model import paths
-from advisor.plan.addon_pods import is_karpenter_controller
-from advisor.plan.node_templates import build_node_template
-from advisor.plan.pod_sets import collect_cluster_pods
-from advisor.plan.simulation import build_scheduling_model
-from advisor.plan.spare_capacity import plan_spare_capacity
-from advisor.recommend.answers import get_question
+from advisor.plan.capacity.node_templates import build_node_template
+from advisor.plan.karpenter.spare_capacity import plan_spare_capacity
+from advisor.plan.placement.simulation import build_scheduling_model
+from advisor.plan.pods.addon_pods import is_karpenter_controller
+from advisor.plan.pods.pod_sets import collect_cluster_pods
+from advisor.recommend.answers.applying import get_question
 from advisor.scheduling import Node
 from advisor.session import Session
 from tests.conformance.sample_sizes import FULL

@@ -16,7 +16,7 @@ from advisor.formats.importer import import_file
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.plan.endpoints import add_required_endpoints, endpoint_facts
+from advisor.plan.network.endpoints import add_required_endpoints, endpoint_facts
 from tests.support import oracles
 from tests.support.exported_folders import ExportedFolder, answer_preset
 from tests.support.oracles import cfn_lint

@@ -11,7 +11,7 @@ from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.paths import replace
-from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.plan.network.pod_subnets import list_pod_subnets
 from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.company_vpc import REGION, VPC_CIDR, create_company_vpc

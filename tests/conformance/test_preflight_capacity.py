@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from advisor.catalog import bundled
-from advisor.plan.addresses import plan_addresses
+from advisor.plan.addresses.address_plan import plan_addresses
 from tests.support.exported_folders import ExportedFolder, answer_preset
 from tests.support.fake_tools.used_account import FakeUsedAccount
 

@@ -109,7 +109,9 @@ def deploy_proposals(
         loads["normal"] = without_hpas
     failures = []
     for level, load in loads.items():
-        with patch("advisor.recommend.proposals._compute_graviton_saving"):  # an unused search
+        with patch(
+            "advisor.recommend.proposals.proposing._compute_graviton_saving"
+        ):  # an unused search
             result = api.propose(
                 context, manifests=[file], peak_factor=peak_factor, zone_capacity=level
             )

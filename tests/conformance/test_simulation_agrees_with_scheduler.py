@@ -19,7 +19,7 @@ from advisor.catalog import bundled
 from advisor.formats.workloads import calculate_workload_totals
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.plan.simulation import SchedulingModel, build_scheduling_model
+from advisor.plan.placement.simulation import SchedulingModel, build_scheduling_model
 from advisor.scheduling import Placement, count_nodes_at_least
 from tests.conformance.sample_sizes import sample_size
 from tests.support.manifests import Manifest, container, deployment

@@ -12,7 +12,8 @@ from advisor import api, decisions
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.changes.guards import build_transition
-from advisor.decisions.region_changes import build_zone_change_patch
+from advisor.changes.update_behavior import UpdateBehavior, classify_field, keep_control_plane_zones
+from advisor.decisions.patches.region_changes import build_zone_change_patch
 from advisor.errors import ExportError
 from advisor.evaluate import evaluate
 from advisor.formats import writing
@@ -20,10 +21,9 @@ from advisor.formats.coverage import State
 from advisor.formats.exporting.change_steps import get_own_files
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model import paths
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from advisor.plan.layout import pool_zones
 from advisor.recommend import Recommender
-from advisor.update_behavior import UpdateBehavior, classify_field, keep_control_plane_zones
 from advisor.whatif.remedies import iter_remedies
 from tests.cli import conftest as cli
 from tests.support.exported_folders import answer_preset

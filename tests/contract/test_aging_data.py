@@ -11,7 +11,7 @@ from advisor.actions.dates import TODAY_VARIABLE
 from advisor.addons.resolution import resolve
 from advisor.addons.target import infer_target
 from advisor.catalog import bundled
-from advisor.cli import new
+from advisor.cli.creating import new
 from advisor.errors import AdvisorError
 from advisor.evaluate import compute_fix_changes
 from advisor.model import paths
@@ -20,7 +20,7 @@ from advisor.plan.kubernetes_version import (
     choose_kubernetes_version,
     describe_expired_version,
 )
-from advisor.recommend.preferences import build_preference_facts
+from advisor.recommend.ranking.preferences import build_preference_facts
 from advisor.store.designs import DesignStore
 from advisor.upgrade.planning import resolve_target_version
 from advisor.versions import next_minor_version

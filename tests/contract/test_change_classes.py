@@ -11,15 +11,15 @@ from advisor.actions.compare.revision_diff import iter_field_changes
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog.snapshot import bundled
 from advisor.changes.guards import build_transition
+from advisor.changes.update_behavior import UpdateBehavior, get_update_behavior
+from advisor.changes.update_behavior.conditions import CONDITIONS
+from advisor.changes.update_behavior.table import list_rows, load_rows
 from advisor.decisions.route import get_screen_title
 from advisor.errors import AdvisorError
 from advisor.formats import writing
 from advisor.formats.coverage import patterns
 from advisor.formats.exporting.node_replacement import KEEPS_POD_ADDRESSES
 from advisor.model import paths
-from advisor.update_behavior import UpdateBehavior, get_update_behavior
-from advisor.update_behavior.conditions import CONDITIONS
-from advisor.update_behavior.table import list_rows, load_rows
 from tests.support import tool_verdicts
 from tests.support.field_edits import WORKERS, build_cluster, list_changed_settings, list_edits
 from tests.support.step_scripts import find_misnamed_steps

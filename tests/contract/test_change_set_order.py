@@ -11,7 +11,7 @@ import pytest
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats import writing
-from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.cloudformation.planner.earlier_change_sets import TWO_UPDATES
 from advisor.formats.cloudformation.planner.template_update import plan_template_edit
 from advisor.formats.steps.blocks import list_pasted_lines

@@ -19,17 +19,17 @@ from advisor.inputs import InputOptions
 from advisor.mcp.server import create_server
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
-from advisor.model.company import COMPANY_FIELDS
 from advisor.model.derived_fields import list_given_fields
-from advisor.model.document import emit_yaml, read_design, write_design
-from advisor.recommend.answers import get_question
+from advisor.model.documents.document import emit_yaml, read_design, write_design
+from advisor.model.sections.company import COMPANY_FIELDS
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
 from advisor.store.defaults import TEAM_FILE, USER_FILE
 from advisor.store.designs import DesignStore
 from advisor.store.project import Project
-from advisor.tui.app import AdvisorApp
-from advisor.tui.open_design import OpenDesign
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.open_design import OpenDesign
 from tests.conformance import sample_sizes
 from tests.unit.recommend.sessions import get_context
 

@@ -15,9 +15,9 @@ from advisor.evaluate import evaluate
 from advisor.explore import SearchContext
 from advisor.formats.writing import export
 from advisor.model.paths import replace
-from advisor.plan.node_pools import apply_launched_counts
-from advisor.plan.workloads import get_default_pod_requests
-from advisor.recommend.proposals import DesignRequirements, propose
+from advisor.plan.karpenter.node_pools import apply_launched_counts
+from advisor.plan.pods.workloads import get_default_pod_requests
+from advisor.recommend.proposals.proposing import DesignRequirements, propose
 from advisor.rules import RuleBook
 from tests.contract.inventory import NAT_GATEWAY, Demand, count_resources, describe_volume
 from tests.support.dates import TODAY

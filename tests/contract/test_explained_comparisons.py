@@ -13,16 +13,16 @@ from advisor import api, presets
 from advisor.inputs import InputOptions
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from advisor.model.dollars import format_dollar_change
 from advisor.report.layout.screen import Screen
 from advisor.report.summary.comparison_costs import build_cost_rows
 from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.summary.comparison_table import ComparisonTable
-from advisor.tui.app import AdvisorApp
-from advisor.tui.screens.compare import CompareScreen
-from advisor.tui.screens.compare_page import ComparedDesign
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.screens.compare.screen import CompareScreen
+from advisor.tui.screens.compare.shared_page import ComparedDesign
 from advisor.tui.widgets.comparison import ComparisonGrid
 from tests.cli import conftest as cli
 from tests.support.dates import TODAY
@@ -101,7 +101,9 @@ async def test_every_view_has_the_same_table(run, home, monkeypatch, seed, count
     def show(*options):
         return run("compare", *files, "--at", AT, *options).out
 
-    monkeypatch.setattr("advisor.cli.compare.detect_screen", lambda: Screen(3_000))  # no wrapping
+    monkeypatch.setattr(
+        "advisor.cli.analyzing.compare.detect_screen", lambda: Screen(3_000)
+    )  # no wrapping
     text, markdown, page = show("-v"), show("--format", "markdown"), show("--format", "html")
     markdown = html.unescape(markdown.replace("\\", ""))
     compared = [ComparedDesign(each.name, each.evaluation) for each in clusters]

@@ -23,6 +23,7 @@ from advisor.actions.fix.design import fix_files
 from advisor.actions.fix.fixable import list_fixable_findings
 from advisor.actions.problems import iter_problem_lists
 from advisor.actions.repair import propose_fix
+from advisor.changes.update_behavior import UpdateBehavior, choose_most_disruptive
 from advisor.formats.registry import get_reader
 from advisor.model.changes import apply_changes
 from advisor.report.changes.advice import advice_data, format_manual_steps
@@ -31,7 +32,6 @@ from advisor.report.layout.screen import DEFAULT_SCREEN
 from advisor.savings import SavingsList
 from advisor.session import Session
 from advisor.store.designs import DesignStore
-from advisor.update_behavior import UpdateBehavior, choose_most_disruptive
 from tests.corpus.cases import TARGETS
 from tests.corpus.program import DAY
 from tests.support.fixable_inputs import list_exported_examples

@@ -12,8 +12,8 @@ from advisor import api, presets
 from advisor.formats.registry import reader_names
 from advisor.inputs import InputOptions
 from advisor.mcp.tools import AdvisorTools
-from advisor.tui.open_design import OpenDesign
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.open_design import OpenDesign
 from tests.cli import conftest as cli
 from tests.cli.test_terraform import MAIN
 from tests.support import terraform_plans as plans

@@ -21,14 +21,14 @@ from textual.dom import DOMNode
 
 from advisor import api
 from advisor.actions.import_ import import_live
-from advisor.cli import cost as cost_commands
 from advisor.cli import root
+from advisor.cli.analyzing import cost as cost_commands
 from advisor.inputs import InputOptions
 from advisor.mcp.responses import RESPONSES
 from advisor.mcp.tools import AdvisorTools
-from advisor.model.document import write_design
-from advisor.tui.open_design import OpenDesign
-from advisor.tui.startup import prepare_wizard
+from advisor.model.documents.document import write_design
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.open_design import OpenDesign
 from tests.cli import conftest as cli
 from tests.support import aws_services as aws
 from tests.support.dates import TODAY

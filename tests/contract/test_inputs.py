@@ -22,7 +22,7 @@ from advisor.actions.input_spec import (
     spell_as_arguments,
 )
 from advisor.cli import root
-from advisor.cli.cost import diff
+from advisor.cli.analyzing.cost import diff
 from advisor.cli.options import DESIGN, INPUT_PREFIX
 from advisor.mcp.responses import RESPONSES
 from advisor.mcp.tools import AdvisorTools

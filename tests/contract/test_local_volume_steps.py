@@ -21,7 +21,7 @@ from advisor.formats.steps.calls import call_program
 from advisor.formats.steps.scripts import render_single_script
 from advisor.formats.steps.step import Consent, Phase, Procedure, Step, list_calls, split_parts
 from advisor.model import paths
-from advisor.model.comments import write_keeping_comments
+from advisor.model.documents.comments import write_keeping_comments
 from advisor.upgrade.inventory import match_pool_name
 from tests.support.exported_folders import answer_preset
 from tests.support.step_scripts import list_change_lines

@@ -14,15 +14,15 @@ from textual.app import App
 from advisor import api, decisions
 from advisor.actions import new_design
 from advisor.actions import propose as propose_action
-from advisor.cli.propose import propose as propose_command
-from advisor.decisions.need import Parts
-from advisor.decisions.needs import NEEDS, parse_needs
+from advisor.cli.creating.propose import propose as propose_command
+from advisor.decisions.needs.declarations import NEEDS, parse_needs
+from advisor.decisions.needs.need import Parts
 from advisor.errors import AdvisorError
 from advisor.mcp.server import create_server
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.need_form import AnyOf, Number, OneOf, Region, Scenarios, Switch
+from advisor.model.needs.need_form import AnyOf, Number, OneOf, Region, Scenarios, Switch
 from advisor.tui.widgets.form import ChoiceField, NumberField
 from advisor.tui.widgets.requirements_form import RequirementsForm
 from tests.unit.recommend.sessions import get_context

@@ -8,7 +8,7 @@ import pytest
 from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from advisor.model.paths import replace
 from advisor.store.output_folder import RECORD
 from tests.support.exported_folders import ExportedFolder

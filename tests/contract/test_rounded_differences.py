@@ -14,7 +14,7 @@ from advisor.cost.charges import Category
 from advisor.decisions import Option
 from advisor.model import paths
 from advisor.recommend import choose_design
-from advisor.recommend.option_rows import OptionRow
+from advisor.recommend.options.option_rows import OptionRow
 from advisor.report.architecture.describe import describe_architecture
 from advisor.report.changes import notice
 from advisor.report.problems import format_price

@@ -10,10 +10,10 @@ from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.changes import LossKind
 from advisor.changes.guards import build_transition, run_guards
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.formats import writing
 from advisor.formats.steps.lines import Command
 from advisor.model import paths
-from advisor.update_behavior import UpdateBehavior
 from tests.support.exported_folders import answer_preset
 from tests.support.step_scripts import add_definitions, list_change_lines
 from tests.support.tables import named_cases

@@ -17,8 +17,8 @@ from advisor.errors import AdvisorError
 from advisor.inputs import InputOptions
 from advisor.model.changes import apply_changes
 from advisor.store.designs import DesignStore
-from advisor.tui.open_design import OpenDesign
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.open_design import OpenDesign
 from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL, TERRAFORM
 from tests.support.harmful_changes import KOPS

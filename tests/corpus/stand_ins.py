@@ -13,8 +13,8 @@ from pydantic import BaseModel, ValidationError
 from advisor.actions.context import Context
 from advisor.evaluate import Evaluation
 from advisor.model import paths
-from advisor.model.assumed_fields import knowledge
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import knowledge
 from advisor.model.vocabulary import VolumeType
 from advisor.report.architecture import Architecture, build_architecture
 from advisor.report.architecture.model import Area, Part

@@ -15,7 +15,7 @@ from advisor.actions.context import Context
 from advisor.formats.import_result import ImportResult, ValueOrigin, with_file_findings
 from advisor.formats.importer import import_file
 from advisor.formats.yaml.splice import compose_documents
-from advisor.model.assumed_fields import knowledge
+from advisor.model.imported.assumed_fields import knowledge
 from advisor.rules import Severity
 from tests.corpus.program import DAY
 

@@ -87,7 +87,7 @@ def unpack(release: Path, *, home: Path, work: Path) -> None:
 def store(home: Path, work: Path) -> None:
     """Fill the program's folder, and a folder of a person's own files."""
     from advisor.__main__ import main
-    from advisor.model.document import read_design
+    from advisor.model.documents.document import read_design
     from advisor.store.recovery import RecoveryStore
 
     def run(*arguments: str) -> None:

@@ -176,7 +176,7 @@ _IMPORT = """
 import json, sys
 from pathlib import Path
 from advisor.__main__ import main
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 
 for name, arguments in json.loads(sys.argv[1]).items():
     main(["import", *arguments, "--name", name])

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from advisor.model.document import read_design
-from advisor.recommend.answers import get_question
+from advisor.model.documents.document import read_design
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
 from tests.unit.recommend.sessions import get_context
 

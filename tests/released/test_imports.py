@@ -31,10 +31,10 @@ from advisor.formats.editing.user_edits import list_differences
 from advisor.formats.importer import import_file
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model import paths
-from advisor.model.baseline import read_baseline, record_baseline
 from advisor.model.design import Design, Origin
-from advisor.model.document import read_design, write_design
-from advisor.model.ingress_traffic import copy_ingress_defaults
+from advisor.model.documents.baseline import read_baseline, record_baseline
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.queries.ingress_traffic import copy_ingress_defaults
 from tests.cli.conftest import Run
 from tests.released.store_imports import FOLDER, VALUES
 from tests.released.test_stored_data import list_lost_values

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from advisor.store.recovery import RecoveryStore
 from advisor.store.settings import load_settings
 from tests.cli.conftest import Run

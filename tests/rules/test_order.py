@@ -9,7 +9,7 @@ import pytest
 
 from advisor import api
 from advisor.model import paths
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.report.summary.findings import describe_problem
 from advisor.rules import Finding, Severity, State
 from advisor.rules.order import ANY_FINDING, load_causations, sort_findings

@@ -11,7 +11,7 @@ from advisor.formats.aws.writing.resource_selection import creates_kms_key
 from advisor.model.design import Design
 from advisor.model.vocabulary import ControlPlaneTier
 from advisor.plan import Plan
-from advisor.plan.protections import LOG_KEY
+from advisor.plan.components.protections import LOG_KEY
 from advisor.plan.resources import (
     ClusterSize,
     DiskSize,

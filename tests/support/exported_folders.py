@@ -11,7 +11,7 @@ import yaml
 from advisor import presets
 from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
-from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.exporting.folder import COVERAGE, list_files_with_readme
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design

@@ -20,7 +20,7 @@ from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import Export, ExportFile
 from advisor.model.design import Design
-from advisor.plan.pod_subnets import list_pod_subnets, list_vpc_cidrs
+from advisor.plan.network.pod_subnets import list_pod_subnets, list_vpc_cidrs
 from tests.support import cloudformation_templates
 from tests.support.cloudformation_templates import resolve_network_outputs
 from tests.support.eksctl_oracle import remove_newer_keys, run_eksctl

@@ -12,7 +12,7 @@ from advisor.formats.writing import Export, export
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.layout import subnets
-from advisor.plan.pod_subnets import list_pod_subnets, list_vpc_cidrs
+from advisor.plan.network.pod_subnets import list_pod_subnets, list_vpc_cidrs
 
 TARGETS: Final = ("eksctl", "cloudformation", "terraform")
 ZONES: Final = ("eu-central-1a", "eu-central-1b", "eu-central-1c")

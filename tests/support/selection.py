@@ -9,14 +9,14 @@ import pytest
 
 LONGEST_FILES: Final = (
     "tests/cli/test_team_folder.py",
-    "tests/unit/recommend/test_budgets.py",
+    "tests/unit/recommend/derivation/test_budgets.py",
     "tests/unit/formats/test_export_coverage_matches_files.py",
     "tests/tui/test_route_screens.py",
     "tests/contract/test_inputs.py",
     "tests/tui/test_new_design.py",
     "tests/cli/test_pasted_blocks.py",
     "tests/connections/test_broken_connections.py",
-    "tests/unit/recommend/test_proposals.py",
+    "tests/unit/recommend/proposals/test_proposals.py",
     "tests/unit/test_extending.py",
     "tests/tui/test_walks.py",
     "tests/tui/test_missed_budget.py",

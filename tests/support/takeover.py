@@ -11,7 +11,7 @@ from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.design import Design
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from tests.support.opentofu import OpenTofu
 
 

@@ -18,7 +18,7 @@ from advisor.catalog import Catalog, bundled
 from advisor.evaluate import Evaluation, evaluate
 from advisor.inputs import InputKind, LoadedDesign, open_design
 from advisor.model.design import Design
-from advisor.recommend.deriver import Deriver
+from advisor.recommend.derivation.deriver import Deriver
 from advisor.rules import (
     Finding,
     Findings,
@@ -32,7 +32,7 @@ from advisor.rules.rule import Refusal
 from advisor.store.designs import DesignStore
 from advisor.store.recovery import RecoveryStore
 from advisor.tui import WizardContext
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
 from tests.support.dates import TODAY
 from tests.support.snapshots import TextSnapshot
 from tools.wizard_screen import is_input_held, wait_for_screen

@@ -6,11 +6,12 @@ from advisor import decisions, presets
 from advisor.actions.problem_order import ProblemKind
 from advisor.catalog import bundled
 from advisor.decisions import Step
-from advisor.decisions.prompts import get_prompt
+from advisor.decisions.wording.prompts import get_prompt
 from advisor.model import paths
 from advisor.recommend.main_answers import list_main_answers
 from advisor.session import Session
-from advisor.tui.answer_rows import (
+from advisor.tui.decision.frame import render_answer_status, render_question_title
+from advisor.tui.questions.answer_rows import (
     AnswerMark,
     AnswerRow,
     OpenStep,
@@ -19,12 +20,15 @@ from advisor.tui.answer_rows import (
     mark_problems,
     mark_question,
 )
-from advisor.tui.answer_status import add_answer_status, list_open_questions
-from advisor.tui.decision.frame import render_answer_status, render_question_title
-from advisor.tui.departures import list_checked_questions
-from advisor.tui.problem_marks import ProblemMark
-from advisor.tui.questions import build_question
-from advisor.tui.step_questions import QuestionFilter, build_step_questions, list_route_steps
+from advisor.tui.questions.answer_status import add_answer_status, list_open_questions
+from advisor.tui.questions.question import build_question
+from advisor.tui.questions.step_questions import (
+    QuestionFilter,
+    build_step_questions,
+    list_route_steps,
+)
+from advisor.tui.rendering.problem_marks import ProblemMark
+from advisor.tui.threads.departures import list_checked_questions
 from advisor.tui.widgets.answer_list import render_answer_row
 
 KOPS = presets.load("ha-kops")

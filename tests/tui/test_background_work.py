@@ -11,12 +11,12 @@ import pytest
 from advisor import presets
 from advisor.actions.export.tool_choice import ToolOption, describe_target
 from advisor.errors import AdvisorError
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
-from advisor.tui import previews
 from advisor.tui.decision.state import Previews
-from advisor.tui.preview_thread import PreviewThread, ThreadSession
-from advisor.tui.screens.export_comparisons import Comparisons, DesignComparer
+from advisor.tui.screens.export.comparisons import Comparisons, DesignComparer
+from advisor.tui.threads import previews
+from advisor.tui.threads.preview_thread import PreviewThread, ThreadSession
 from tests.tui.test_export_page import load_named
 from tests.tui.test_new_design import User
 from tools.wizard_screen import screen_text, wait_for_screen

@@ -7,15 +7,15 @@ import pytest
 
 from advisor import presets
 from advisor.actions.company_defaults import CompanyDefaults, load_defaults
-from advisor.decisions.company import ROLES
 from advisor.decisions.company_notation import format_roles, parse_roles
+from advisor.decisions.questions.company import ROLES
 from advisor.model import paths
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.store.defaults import TEAM_FILE, USER_FILE
 from advisor.store.project import Project
-from advisor.tui.company_questions import add_company_status
 from advisor.tui.decision.state import DecisionState
-from advisor.tui.questions import AnswerStatus, build_question
+from advisor.tui.questions.company_questions import add_company_status
+from advisor.tui.questions.question import AnswerStatus, build_question
 from advisor.tui.widgets.roles_layout import RolesLayout
 from tests.tui.test_route_screens import Walker
 from tests.unit.recommend.sessions import get_context

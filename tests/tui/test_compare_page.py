@@ -10,8 +10,8 @@ from advisor.model import paths
 from advisor.report.record.comparison_page import render_comparison_page
 from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.store.designs import DesignStore
-from advisor.tui.app import AdvisorApp
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
 from tests.tui import test_in_browser
 from tests.tui.test_new_design import User
 

@@ -2,8 +2,8 @@
 
 import pytest
 
+from advisor.tui.rendering.wrapping import fit_with_mark
 from advisor.tui.widgets.detail_list import pad_or_truncate
-from advisor.tui.wrapping import fit_with_mark
 from tests.tui.test_new_design import User
 from tests.unit.recommend.sessions import get_context
 from tools.wizard_screen import wait_until_idle

@@ -11,18 +11,22 @@ from hypothesis import strategies as st
 from advisor import decisions, presets
 from advisor.evaluate import evaluate
 from advisor.model.setup import AnswerSetup, Setup
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.rules import RuleBook
 from advisor.session import Session
 from advisor.tui.decision.details import render_option_details
 from advisor.tui.decision.layout import DecisionLayout
 from advisor.tui.decision.state import DecisionState
-from advisor.tui.previews import iter_previews
-from advisor.tui.questions import build_question
+from advisor.tui.nodes.shortlists import shorten_option_list
+from advisor.tui.questions.question import build_question
+from advisor.tui.questions.step_questions import (
+    QuestionFilter,
+    build_step_questions,
+    list_route_steps,
+)
+from advisor.tui.rendering.wrapping import NUMBER
 from advisor.tui.screens.help import render_question_help
-from advisor.tui.shortlists import shorten_option_list
-from advisor.tui.step_questions import QuestionFilter, build_step_questions, list_route_steps
-from advisor.tui.wrapping import NUMBER
+from advisor.tui.threads.previews import iter_previews
 from tests.support.dates import TODAY
 
 SMALL, USUAL = (76, 13), (75, 19)

@@ -150,7 +150,8 @@ async def test_previews_of_a_question_that_was_just_left_are_dropped(wizard):
 
 def test_the_first_paint_does_not_wait_for_networkx():
     code = (
-        "import sys, advisor.tui.startup, advisor.tui.app, advisor.tui.screens.design\n"
+        "import sys, advisor.tui.application.startup, advisor.tui.application.app\n"
+        "import advisor.tui.screens.design\n"
         "print({'networkx', 'advisor.formats.eksctl'} & set(sys.modules))"
     )
     result = subprocess.run(

@@ -18,7 +18,7 @@ from advisor.errors import ExitCode
 from advisor.inputs import InputKind, LoadedDesign
 from advisor.model import paths
 from advisor.tui import WizardContext, WizardResult
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
 from advisor.tui.base_app import Follower
 from advisor.tui.screens.design import DesignScreen
 from advisor.tui.widgets.question_pane import QuestionPane

@@ -15,8 +15,8 @@ from advisor.model import paths
 from advisor.model.derived_fields import has_given_tool, record_given_fields
 from advisor.model.vocabulary import Tool
 from advisor.store.files import compute_digest
-from advisor.tui.open_design import OpenDesign
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.open_design import OpenDesign
 from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL
 

@@ -11,16 +11,16 @@ from textual.app import App
 from advisor import presets
 from advisor.actions.local_clusters import LocalCluster
 from advisor.actions.new_design import suggest_designs
-from advisor.decisions.needs import NEEDS
+from advisor.decisions.needs.declarations import NEEDS
 from advisor.errors import AdvisorError
 from advisor.inputs import InputKind, LoadedDesign
-from advisor.model import first_needs
+from advisor.model.needs import first_needs
 from advisor.model.vocabulary import ScenarioId, Tool
 from advisor.store.designs import ReadOnlyStore
 from advisor.store.recovery import RecoveryStore
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
 from advisor.tui.early_start import has_own_designs, plan_early_start
-from advisor.tui.screens.new_design import NewDesignScreen
+from advisor.tui.screens.start.new_design import NewDesignScreen
 from advisor.tui.widgets import recommendations
 from advisor.tui.widgets.requirement_rows import build_rows
 from advisor.tui.widgets.requirement_settings import (
@@ -41,7 +41,7 @@ import advisor.tui
 from advisor.__main__ import main
 
 def run(start):
-    from advisor.tui.app import AdvisorApp
+    from advisor.tui.application.app import AdvisorApp
     from advisor.tui import starting_app
 
     def report(wizard, *_):

@@ -5,7 +5,7 @@ import pytest
 from advisor import presets
 from advisor.decisions import find_decision_by_id
 from advisor.session import EditedQuestion, Session
-from advisor.tui.field_lookup import locate_edited_question
+from advisor.tui.questions.field_lookup import locate_edited_question
 
 
 def test_the_history_keeps_the_question_of_an_answer(judge):

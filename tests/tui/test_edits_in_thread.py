@@ -11,9 +11,9 @@ from textual import events
 
 from advisor.errors import AdvisorError, ExitCode
 from advisor.model.changes import apply_changes
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
-from advisor.tui.background import run_in_thread
+from advisor.tui.threads.background import run_in_thread
 from tests.tui.test_export_page import load_named
 from tests.tui.test_new_design import User
 from tests.unit.recommend.sessions import get_context

@@ -11,16 +11,16 @@ from advisor import api, decisions, presets
 from advisor.actions.problems import ProblemKind, iter_problem_lists
 from advisor.inputs import InputOptions
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.savings import SavingsList
 from advisor.session import Session
-from advisor.tui.app import AdvisorApp
-from advisor.tui.open_design import OpenDesign
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.open_design import OpenDesign
 from advisor.tui.problems.rows import build_problem_rows
 from advisor.tui.problems.table import ProblemTable
 from advisor.tui.screens.upgrade_plan import build_upgrade_plan_dialog
-from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL
 from tests.support.step_scripts import read_scripts

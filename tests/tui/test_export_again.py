@@ -12,8 +12,8 @@ from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.model.derived_fields import update_origin
 from advisor.tui import WizardContext, WizardResult
-from advisor.tui.screens.export_rows import iter_note_rows
-from advisor.tui.screens.export_writing import _list_cases
+from advisor.tui.screens.export.rows import iter_note_rows
+from advisor.tui.screens.files.export_writing import _list_cases
 from tests.support.exported_folders import answer_preset
 from tests.support.folder_previews import preview_export_directory
 from tests.tui.test_export_page import WIDE, open_export

@@ -13,7 +13,7 @@ from advisor.inputs import InputKind, LoadedDesign
 from advisor.model import paths
 from advisor.rules import RuleBook
 from advisor.store.origins import save_original_file
-from advisor.tui.screens.export_preview import build_export_preview
+from advisor.tui.screens.export.preview import build_export_preview
 from tests.support.dates import TODAY
 from tests.tui.test_new_design import User
 from tools.wizard_screen import wait_for_screen, wait_until_idle

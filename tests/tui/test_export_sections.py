@@ -9,9 +9,9 @@ from advisor.formats.steps.lines import Command, Heading
 from advisor.formats.steps.step import Procedure, Step
 from advisor.formats.steps.summary import summarize_steps
 from advisor.report.changes.export_changes import ApplyCommand
-from advisor.tui.screens import export_sections as sections
-from advisor.tui.screens.export_comparisons import Comparisons
-from advisor.tui.screens.export_steps import describe_script, iter_step_rows, preview_steps
+from advisor.tui.screens.export import sections
+from advisor.tui.screens.export.comparisons import Comparisons
+from advisor.tui.screens.export.steps import describe_script, iter_step_rows, preview_steps
 from advisor.tui.widgets.row_page import PageRow
 
 SUMMARY = PageRow("tool", Content("Tool"))

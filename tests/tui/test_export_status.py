@@ -7,12 +7,12 @@ from advisor.formats.steps.lines import Command
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.report.changes.export_changes import ApplyCommand
-from advisor.tui.placeholders import SUBNETS, Placeholder
-from advisor.tui.screens.export_checklist import iter_checklist_rows
-from advisor.tui.screens.export_outcome import find_only_command, list_step_rows, render_status
-from advisor.tui.screens.export_preview import ExportPreview
-from advisor.tui.screens.export_review import Review
-from advisor.tui.screens.export_writing import WriteOutcome
+from advisor.tui.editing.placeholders import SUBNETS, Placeholder
+from advisor.tui.screens.export.checklist import iter_checklist_rows
+from advisor.tui.screens.export.outcome import find_only_command, list_step_rows, render_status
+from advisor.tui.screens.export.preview import ExportPreview
+from advisor.tui.screens.export.review import Review
+from advisor.tui.screens.files.export_writing import WriteOutcome
 from tests.support.tables import named_cases
 
 CREATE, CHANGE = ApplyCommand("./apply.sh --create"), ApplyCommand("./apply.sh")

@@ -17,19 +17,19 @@ from advisor.errors import AdvisorError
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.inputs import InputOptions, open_design
 from advisor.model import paths
-from advisor.model.document import read_design, write_design
-from advisor.model.folder_design import convert_to_folder_design
-from advisor.recommend.answers import get_question
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.documents.folder_design import convert_to_folder_design
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
 from advisor.store.recovery import RecoveryStore
-from advisor.tui.app import AdvisorApp
-from advisor.tui.open_design import OpenDesign
-from advisor.tui.screens.export_writing import suggest_output
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.open_design import OpenDesign
+from advisor.tui.screens.files.export_writing import suggest_output
 from advisor.tui.start_items import StartItemKind, choose_start_item, list_start_items
-from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
+from tests.unit.recommend.derivation.test_derived_content import derive
 from tests.unit.recommend.sessions import get_context
-from tests.unit.recommend.test_derived_content import derive
 from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 FILE = Path("out", DESIGN_FILE)

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from advisor import presets
-from advisor.model.document import write_design
-from advisor.tui.app import AdvisorApp
+from advisor.model.documents.document import write_design
+from advisor.tui.application.app import AdvisorApp
 from advisor.tui.path_completion import complete_common_prefix, list_path_completions
 from advisor.tui.screens.design import DesignScreen
 from tests.tui.typing_text import type_text

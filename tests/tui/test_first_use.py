@@ -11,13 +11,13 @@ from advisor.actions.new_design import parse_vpc
 from advisor.errors import AdvisorError
 from advisor.formats import writing
 from advisor.inputs import InputKind, InputOptions, LoadedDesign
-from advisor.plan.address_table import build_address_table
-from advisor.recommend.answers import get_question
+from advisor.plan.addresses.table import build_address_table
+from advisor.recommend.answers.applying import get_question
 from advisor.session import apply_changes
 from advisor.store.recovery import RecoveryStore
 from advisor.tui.picture.addresses import render_address_plan
+from advisor.tui.questions.subnet_needs import describe_subnet_needs
 from advisor.tui.start_items import list_start_items
-from advisor.tui.subnet_needs import describe_subnet_needs
 from tests.tui.test_new_design import app, context, searches  # noqa: F401
 from tests.tui.test_route_screens import Walker
 from tools.wizard_screen import wait_until_idle

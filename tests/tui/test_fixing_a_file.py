@@ -7,9 +7,9 @@ from textual.dom import DOMNode
 
 from advisor import api
 from advisor.inputs import InputOptions
-from advisor.tui.app import AdvisorApp
-from advisor.tui.open_design import OpenDesign
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.open_design import OpenDesign
 from tests.support.dates import TODAY
 from tools.wizard_screen import wait_for_screen, wait_until_idle
 

@@ -11,11 +11,11 @@ from textual.widgets import Button
 from advisor import api, presets
 from advisor.inputs import InputOptions
 from advisor.model.derived_fields import record_given_fields
-from advisor.tui.app import AdvisorApp
-from advisor.tui.diffs import name_changed_files, name_input
-from advisor.tui.platform_line import name_platform
-from advisor.tui.startup import prepare_wizard
-from advisor.tui.summary import render_summary
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.rendering.diffs import name_changed_files, name_input
+from advisor.tui.rendering.platform_line import name_platform
+from advisor.tui.rendering.summary import render_summary
 from tests.support.dates import TODAY
 from tools.wizard_screen import wait_for_screen, wait_until_idle
 

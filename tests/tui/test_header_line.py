@@ -6,7 +6,7 @@ import pytest
 
 from advisor import presets
 from advisor.model import paths
-from advisor.tui.header_line import (
+from advisor.tui.rendering.header_line import (
     DesignStatus,
     HeaderFigures,
     SaveAlert,

@@ -13,8 +13,8 @@ from advisor import api
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.inputs import InputOptions
-from advisor.tui.app import AdvisorApp
-from advisor.tui.startup import prepare_wizard
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
 from tests.support.dates import TODAY
 from tests.support.exported_folders import answer_preset
 from tools.wizard_screen import wait_for_screen, wait_until_idle

@@ -6,8 +6,8 @@ from collections.abc import Callable
 
 import pytest
 
-from advisor.tui.app import AdvisorApp
-from advisor.tui.keys import build_keymap, list_key_commands
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.keys import build_keymap, list_key_commands
 from tools.wizard_screen import wait_for_screen, wait_until_idle
 
 SIZE = (120, 40)

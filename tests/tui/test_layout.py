@@ -14,19 +14,19 @@ from rich.cells import cell_len
 from advisor import decisions, presets
 from advisor.catalog import bundled
 from advisor.decisions import Step
-from advisor.decisions.zone_count import ZONE_COUNT
+from advisor.decisions.questions.zone_count import ZONE_COUNT
 from advisor.errors import AdvisorError
 from advisor.formats import eksctl
 from advisor.model import paths
 from advisor.session import Session
-from advisor.tui.answers import get_value_after_choice, parse_typed_answer
 from advisor.tui.decision.layout import DecisionLayout
 from advisor.tui.decision.state import DecisionState
-from advisor.tui.field_lookup import locate_question
-from advisor.tui.questions import QuestionKind, WizardQuestion, build_question
+from advisor.tui.questions.answers import get_value_after_choice, parse_typed_answer
+from advisor.tui.questions.field_lookup import locate_question
+from advisor.tui.questions.question import QuestionKind, WizardQuestion, build_question
+from advisor.tui.questions.step_questions import QuestionFilter, build_step_questions
+from advisor.tui.rendering.summary import render_price_basis, render_summary, render_summary_line
 from advisor.tui.start_items import format_relative_time
-from advisor.tui.step_questions import QuestionFilter, build_step_questions
-from advisor.tui.summary import render_price_basis, render_summary, render_summary_line
 from advisor.tui.widgets.detail_list import pad_or_truncate
 from tests.unit.scenarios.test_results import DATABASE, WEB, with_applications
 

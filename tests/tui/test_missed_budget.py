@@ -2,7 +2,7 @@
 
 import pytest
 
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from tests.tui.test_new_design import User
 from tests.unit.recommend.sessions import get_context
 

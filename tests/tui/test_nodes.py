@@ -4,15 +4,15 @@ import pytest
 
 from advisor import api, presets
 from advisor.model import paths
-from advisor.model.unknown_inputs import WORKLOAD_SIZE_FIELDS
+from advisor.model.imported.unknown_inputs import WORKLOAD_SIZE_FIELDS
 from advisor.recommend.group_edits import can_remove_node_group, copy_node_group
 from advisor.session import Session
 from advisor.sizing.node_split import Shares
 from advisor.tui.decision.state import DecisionState
-from advisor.tui.node_groups import build_node_group_selector, get_selected_node_group
 from advisor.tui.nodes.question import build_nodes_question, iter_type_previews
 from advisor.tui.nodes.wording import list_group_cells
-from advisor.tui.screens.node_group_form import NodeGroupForm
+from advisor.tui.questions.node_groups import build_node_group_selector, get_selected_node_group
+from advisor.tui.screens.decide.node_group_form import NodeGroupForm
 from advisor.tui.widgets.node_bars import render_bar
 from advisor.tui.widgets.nodes_layout import NodesLayout
 from tests.unit.recommend.sessions import get_context

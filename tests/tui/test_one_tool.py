@@ -8,16 +8,16 @@ import pytest
 from advisor import api, presets
 from advisor.model import paths
 from advisor.model.vocabulary import Tool
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.tui.decision.consequences import needs_tool_for_external_etcd
-from advisor.tui.open_design import OpenDesign
-from advisor.tui.screens.start import StartChosen
+from advisor.tui.editing.open_design import OpenDesign
+from advisor.tui.screens.start.screen import StartChosen
 from advisor.tui.start_items import StartItem, StartItemKind
 from tests.tui.test_new_design import User
 from tests.tui.test_shortlist import open_suggestion
+from tests.unit.recommend.derivation.test_budgets import suggest
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
-from tests.unit.recommend.test_budgets import suggest
 from tools.wizard_screen import screen_text
 
 DIALOG = "Switch to another tool?"

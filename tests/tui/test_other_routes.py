@@ -8,10 +8,10 @@ import pytest
 from advisor.actions.new_design import suggest_designs
 from advisor.decisions.route import is_on_route
 from advisor.model.vocabulary import Environment, NetworkAccess, Tool
-from advisor.recommend.answers import get_question
-from advisor.recommend.preferences import build_preference_facts, get_preference
-from advisor.tui.previews import iter_previews
-from advisor.tui.questions import build_question
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.ranking.preferences import build_preference_facts, get_preference
+from advisor.tui.questions.question import build_question
+from advisor.tui.threads.previews import iter_previews
 from advisor.tui.widgets.cost_rows import iter_cost_rows
 from tests.support.new_design import build_answers
 from tests.tui.test_decision_layout import USUAL, lay_out

@@ -11,7 +11,7 @@ from advisor.catalog import PriceLayer
 from advisor.evaluate import evaluate
 from advisor.rules import RuleBook, build_rule_environment
 from advisor.store.prices import load_price_catalog, prices_folder
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
 from tests.support import price_list_server as aws
 from tests.support.dates import TODAY
 from tests.support.price_items import global_items, region_items

@@ -7,9 +7,9 @@ from advisor.actions.problems import iter_problem_lists
 from advisor.inputs import InputOptions
 from advisor.savings import SavingsList
 from advisor.session import Session
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
 from advisor.tui.problems.remedies import use_design_remedies
-from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
 from tests.tui.test_problems import open_problems
 from tools.wizard_screen import wait_until_idle

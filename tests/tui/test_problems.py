@@ -22,11 +22,11 @@ from advisor.inputs import InputKind, InputOptions, LoadedDesign
 from advisor.model import paths
 from advisor.rules import RuleBook, build_rule_environment
 from advisor.tui import WizardContext
-from advisor.tui.app import AdvisorApp
-from advisor.tui.file_fixes import CheckedFix, check_fix_in_file
-from advisor.tui.open_design import OpenDesign
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.file_fixes import CheckedFix, check_fix_in_file
+from advisor.tui.editing.open_design import OpenDesign
 from advisor.tui.screens.design import DesignScreen
-from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
 from tests.tui.typing_text import type_text
 from tests.unit.rules.engine_fixtures import write_rule
@@ -354,7 +354,7 @@ async def test_the_cursor_goes_to_an_error_that_an_edit_causes(wizard: Wizard) -
 @pytest.mark.parametrize(("lines", "asks"), [(8, False), (9, True)])
 async def test_a_warning_that_does_not_fit_is_confirmed(wizard, monkeypatch, lines, asks) -> None:
     checked = CheckedFix(notes=("Nodes are replaced.",) * lines)
-    monkeypatch.setattr("advisor.tui.screens.problems.check_fix_in_file", lambda *_: checked)
+    monkeypatch.setattr("advisor.tui.screens.problems.view.check_fix_in_file", lambda *_: checked)
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=SMALL) as pilot:
         await open_problems(pilot)

@@ -22,10 +22,10 @@ from advisor import api, presets
 from advisor.__main__ import main
 from advisor.inputs import InputOptions
 from advisor.store.designs import DesignStore
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.keys import list_key_commands
+from advisor.tui.application.startup import prepare_wizard
 from advisor.tui.early_start import plan_early_start
-from advisor.tui.keys import list_key_commands
-from advisor.tui.startup import prepare_wizard
 from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL, TERRAFORM
 from tests.support.price_items import global_items, region_items

@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock, Mock
 from advisor.actions.export.tool_choice import assess_target
 from advisor.errors import DesignError
 from advisor.model.vocabulary import Tool
-from advisor.tui.screens import tool_switch
+from advisor.tui.screens.decide import tool_switch
 from tests.unit.recommend.sessions import open_session
 
 

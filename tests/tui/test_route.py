@@ -6,8 +6,8 @@ from advisor import presets
 from advisor.errors import NotFoundError
 from advisor.inputs import open_design
 from advisor.model import paths
-from advisor.tui import previews
-from advisor.tui.navigation import NavigationState
+from advisor.tui.questions.navigation import NavigationState
+from advisor.tui.threads import previews
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.tui.typing_text import type_text
 from tools.wizard_screen import wait_for_screen, wait_until_idle

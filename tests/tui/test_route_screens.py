@@ -9,10 +9,10 @@ from advisor import decisions, presets
 from advisor.decisions.decision import get_platform_key
 from advisor.inputs import open_design
 from advisor.model import paths
-from advisor.recommend.estimates import mark_default_estimates
-from advisor.tui.field_lookup import find_finding_field
-from advisor.tui.questions import AnswerStatus, QuestionKind
-from advisor.tui.route_screens import find_screen
+from advisor.recommend.answers.estimates import mark_default_estimates
+from advisor.tui.questions.field_lookup import find_finding_field
+from advisor.tui.questions.question import AnswerStatus, QuestionKind
+from advisor.tui.questions.route_screens import find_screen
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.tui.test_new_design import User, context, searches  # noqa: F401
 from tools.wizard_screen import wait_until_idle

@@ -7,8 +7,8 @@ import pytest
 from advisor import presets
 from advisor.actions.saved_designs import SavedDesigns
 from advisor.errors import AdvisorError
-from advisor.model.comments import write_keeping_comments
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.comments import write_keeping_comments
+from advisor.model.documents.document import read_design, write_design
 from advisor.session import apply_changes
 from advisor.store.designs import ReadOnlyStore
 from advisor.store.records import POSITION_RECORD, WRITE_BACK_RECORD, read_record, write_record

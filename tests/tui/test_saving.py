@@ -16,9 +16,9 @@ from advisor.model import paths
 from advisor.store.designs import DesignStore
 from advisor.store.recovery import RecoveryStore
 from advisor.tui import WizardContext, WizardResult, require_terminal, run
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
 from advisor.tui.screens.design import DesignScreen
-from advisor.tui.screens.start import StartScreen
+from advisor.tui.screens.start.screen import StartScreen
 from tests.tui.typing_text import type_text
 from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
 

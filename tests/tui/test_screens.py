@@ -13,7 +13,7 @@ import pytest
 from syrupy.assertion import SnapshotAssertion
 from textual.widgets import Input
 
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
 from advisor.tui.screens.design import DesignScreen
 from tools.wizard_screen import wait_for_screen, wait_until_idle
 

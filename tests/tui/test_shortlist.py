@@ -15,8 +15,8 @@ from advisor.actions.problems import Problem, ProblemKind, iter_problem_lists
 from advisor.model import paths
 from advisor.model.dollars import format_whole_dollars
 from advisor.model.vocabulary import Environment, NetworkAccess, ScenarioId
-from advisor.recommend import nodes
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.derivation import nodes
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.new_design import (
     describe_address_fit,
@@ -28,7 +28,7 @@ from advisor.session import Session
 from advisor.tui.problems.details import needs_confirmation, render_background, render_change
 from advisor.tui.problems.rows import build_problem_rows
 from advisor.tui.problems.rule_text import render_rule_text
-from advisor.tui.screens.export_rows import build_addon_row, build_tool_row
+from advisor.tui.screens.export.rows import build_addon_row, build_tool_row
 from advisor.tui.widgets.suggestions import _render_table
 from tests.support.new_design import build_answers
 from tests.unit.recommend.sessions import answer, get_context, preview

@@ -10,7 +10,7 @@ from advisor.model import paths
 from advisor.report.problems import name_problem
 from advisor.report.summary.comparison_decisions import _describe_node_groups
 from advisor.savings import SavingKind
-from advisor.tui.summary import render_requirements, render_summary_line
+from advisor.tui.rendering.summary import render_requirements, render_summary_line
 
 
 def test_the_percentage_of_a_node_group_names_its_base():

@@ -12,9 +12,9 @@ from textual.widgets import OptionList
 
 from advisor import api
 from advisor.inputs import InputOptions
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
 from advisor.tui.early_start import is_near_exported_folder
-from advisor.tui.startup import prepare_wizard
 from tests.support.existing_clusters import EKSCTL
 from tests.support.root_module import write_module
 from tools.wizard_screen import wait_for_screen, wait_until_idle

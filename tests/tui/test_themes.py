@@ -16,8 +16,8 @@ from textual.theme import BUILTIN_THEMES, Theme
 
 from advisor.store.chosen_theme import load_chosen_theme, save_chosen_theme
 from advisor.store.designs import ReadOnlyStore
-from advisor.tui.app import AdvisorApp
-from advisor.tui.theme import (
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.rendering.theme import (
     ANSI_16_COLOR,
     COLOUR_BLIND,
     DARK,

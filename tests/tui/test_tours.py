@@ -10,10 +10,10 @@ import pytest
 from advisor import api, presets
 from advisor.inputs import InputOptions
 from advisor.model import paths
-from advisor.recommend.answers import get_question
-from advisor.tui.app import AdvisorApp
-from advisor.tui.screens.export import ExportView
-from advisor.tui.startup import prepare_wizard
+from advisor.recommend.answers.applying import get_question
+from advisor.tui.application.app import AdvisorApp
+from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.screens.export.page import ExportView
 from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL
 from tests.support.tour import Tour

@@ -6,8 +6,8 @@ from advisor import decisions
 from advisor.actions.new_design import suggest_designs
 from advisor.model.vocabulary import Environment, NetworkAccess
 from advisor.session import Session
-from advisor.tui.previews import iter_previews
-from advisor.tui.questions import build_question
+from advisor.tui.questions.question import build_question
+from advisor.tui.threads.previews import iter_previews
 from tests.support.new_design import build_answers
 from tests.tui.test_decision_layout import SMALL, USUAL, lay_out
 from tests.unit.recommend.sessions import answer, get_context

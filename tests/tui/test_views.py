@@ -21,7 +21,7 @@ from advisor.store.designs import DesignStore
 from advisor.store.origins import load_original_file
 from advisor.store.recovery import RecoveryStore
 from advisor.tui import WizardContext
-from advisor.tui.app import AdvisorApp
+from advisor.tui.application.app import AdvisorApp
 from advisor.tui.screens.design import DesignScreen
 from advisor.tui.widgets.comparison import ComparisonGrid
 from advisor.tui.widgets.question_pane import QuestionPane

@@ -12,7 +12,7 @@ from advisor.evaluate import evaluate
 from advisor.inputs import InputKind, LoadedDesign
 from advisor.model import paths
 from advisor.rules import RuleBook
-from advisor.tui.field_lookup import locate_question
+from advisor.tui.questions.field_lookup import locate_question
 from tests.support.dates import TODAY
 from tests.tui.typing_text import type_text
 from tools.wizard_screen import wait_for_screen

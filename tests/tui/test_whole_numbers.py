@@ -12,13 +12,13 @@ from textual.content import Content
 
 from advisor import presets
 from advisor.catalog import bundled
-from advisor.plan.address_table import build_address_table
+from advisor.plan.addresses.table import build_address_table
 from advisor.report.architecture import describe_architecture
 from advisor.report.architecture.model import Member, PartCost
 from advisor.tui.picture import build_picture, render_picture
 from advisor.tui.picture.addresses import render_address_plan
 from advisor.tui.picture.cells import COUNT, ZoneColumns
-from advisor.tui.wrapping import cut_text, wrap_text
+from advisor.tui.rendering.wrapping import cut_text, wrap_text
 
 NUMBERS = re.compile(r"\d+(?:[,./]\d+)*")
 COUNTS = st.integers(1, 9) | st.integers(10, 20_000)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from advisor.tui.wrapping import fit_whole_sentences
+from advisor.tui.rendering.wrapping import fit_whole_sentences
 
 TEXT = "It costs $3.65. Nodes are large."
 

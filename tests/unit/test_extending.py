@@ -14,7 +14,7 @@ import pytest
 
 from advisor.errors import AdvisorError
 from advisor.formats.writing import targets, versions
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 
 ROOT = Path(__file__).parents[2]
 
@@ -140,7 +140,7 @@ def _insert(file: Path, text: str, instead: str) -> None:
 def test_a_decision_and_its_rule_take_three_files(tree: Path) -> None:
     field = "    backup_tool: bool = False\n"
     _insert(tree / "advisor/model/design.py", f"{field}    pager: bool = False\n", field)
-    _insert(tree / "advisor/decisions/platform.py", DECISION, "DECISIONS: Final = (\n")
+    _insert(tree / "advisor/decisions/questions/platform.py", DECISION, "DECISIONS: Final = (\n")
     (tree / "rules/obs/OBS-900-no-pager.yaml").write_text(RULE, encoding="utf-8")
 
     assert "Nobody is called when ha-kops breaks" in _run(tree, "check", "-v", "ha-kops")
@@ -159,7 +159,7 @@ def test_the_need_of_the_recipe_takes_two_files_and_reaches_every_front_end(tree
     (recipe,) = re.findall(r"```python\n(Need\(.*?)\n```", guide, re.DOTALL)
     field, needs = "    allow_graviton: bool = False\n", "NEEDS: Final[tuple[Need, ...]] = (\n"
     _insert(tree / "advisor/model/design.py", f"    audited: bool = False\n{field}", field)
-    _insert(tree / "advisor/decisions/needs.py", f"{needs}{recipe},\n", needs)
+    _insert(tree / "advisor/decisions/needs/declarations.py", f"{needs}{recipe},\n", needs)
 
     small = ("propose", "--pods", "5", "--environment", "development")
     assert "--audited" in _run(tree, "propose", "--help")
@@ -187,7 +187,9 @@ def test_no_stage_or_budget_undoes_what_a_need_implies(tree: Path) -> None:
     implied = '{"network.nat.mode": "per-zone", "network.cni": "cilium"}'
     declared = '        path="goals.allow_graviton",\n'
     _insert(
-        tree / "advisor/decisions/needs.py", f"{declared}implies={{True: {implied}}},\n", declared
+        tree / "advisor/decisions/needs/declarations.py",
+        f"{declared}implies={{True: {implied}}},\n",
+        declared,
     )
     options = ("--pods", "20", "--environment", "development", "--graviton", "--format", "json")
     (cheapest, *_) = json.loads(_run(tree, "propose", *options))["proposals"]

@@ -157,7 +157,8 @@ def _loaded_by(arguments: list[str]) -> tuple[int, set[str]]:
 
 
 def test_the_wizard_paints_before_it_imports_the_recommender() -> None:
-    statement = "import sys, advisor.tui.startup, advisor.tui.screens.design; print(*sys.modules)"
+    modules = "advisor.tui.application.startup, advisor.tui.screens.design"
+    statement = f"import sys, {modules}; print(*sys.modules)"
     done = subprocess.run(
         [sys.executable, "-c", statement], capture_output=True, text=True, check=True
     )
@@ -166,7 +167,9 @@ def test_the_wizard_paints_before_it_imports_the_recommender() -> None:
 
 
 def test_the_wizard_recommends_an_answer_without_the_sizer_or_the_file_search() -> None:
-    modules = "advisor.tui.startup, advisor.tui.screens.design, advisor.recommend.recommender"
+    modules = (
+        "advisor.tui.application.startup, advisor.tui.screens.design, advisor.recommend.recommender"
+    )
     statement = f"import sys, {modules}; print(*sys.modules)"
     done = subprocess.run(
         [sys.executable, "-c", statement], capture_output=True, text=True, check=True

@@ -11,11 +11,11 @@ from advisor.actions.editing.write_back import plan_write_back
 from advisor.actions.local_clusters import find_local_clusters
 from advisor.actions.problems import iter_problem_lists
 from advisor.actions.repair import propose_fix
-from advisor.decisions.field_titles import generalize_path, name_field
+from advisor.decisions.wording.field_titles import generalize_path, name_field
 from advisor.inputs import InputOptions
 from advisor.model import paths
 from advisor.model.vocabulary import Tool
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.report.problems import name_field_change
 from advisor.report.wording.effects import describe_effect
 from advisor.savings import SavingsList

@@ -3,8 +3,8 @@
 import pytest
 
 from advisor import api
-from advisor.decisions.question_names import find_question
-from advisor.decisions.synonyms import QUESTION_SYNONYMS
+from advisor.decisions.lookup.question_names import find_question
+from advisor.decisions.lookup.synonyms import QUESTION_SYNONYMS
 from advisor.rules.search import search_rules
 from advisor.search import SearchEntry, SearchIndex
 from advisor.tui.search_items import build_search_index

@@ -14,7 +14,7 @@ from advisor.formats.vpc import cli_output
 from advisor.formats.vpc.cli_output import CliOutput
 from advisor.formats.vpc.preselection import explain_unsuitable, preselect_subnets
 from advisor.formats.vpc.selection import VpcSelection
-from advisor.recommend.existing_vpc import move_into_vpc
+from advisor.recommend.edits.existing_vpc import move_into_vpc
 from tests.support.tables import build_design
 from tests.support.vpc_replies import (
     build_replies,

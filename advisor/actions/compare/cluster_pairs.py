@@ -6,7 +6,7 @@ from collections.abc import Callable, Hashable, Sequence
 from typing import Final, NamedTuple
 
 from advisor.actions.loading.cluster import Cluster, UnreadableCluster
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 
 _Outcome = Cluster | UnreadableCluster
 

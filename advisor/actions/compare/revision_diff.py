@@ -13,17 +13,7 @@ from advisor.actions.check.cluster import CheckResult, meets_fail_threshold
 from advisor.actions.compare.pinned_settings import list_pinned_settings
 from advisor.actions.editing.fact_lookup import open_cluster_facts
 from advisor.actions.loading.cluster import Cluster
-from advisor.evaluate import Evaluation, check_design_transition
-from advisor.formats.edit_risks import describe_edit_risks
-from advisor.formats.network_resources import list_network_resources
-from advisor.formats.registry import get_reader
-from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed, is_path_prefix, split_field_path
-from advisor.model.design import Design
-from advisor.model.gaps import Gap, GapKind
-from advisor.rules import Finding
-from advisor.rules.order import sort_findings
-from advisor.update_behavior import (
+from advisor.changes.update_behavior import (
     FieldUpdate,
     UpdateBehavior,
     choose_most_disruptive,
@@ -31,6 +21,16 @@ from advisor.update_behavior import (
     get_update_behavior,
     is_irreversible,
 )
+from advisor.evaluate import Evaluation, check_design_transition
+from advisor.formats.edit_risks import describe_edit_risks
+from advisor.formats.network_resources import list_network_resources
+from advisor.formats.registry import get_reader
+from advisor.model import paths
+from advisor.model.design import Design
+from advisor.model.gaps import Gap, GapKind
+from advisor.model.imported.assumed_fields import is_assumed, is_path_prefix, split_field_path
+from advisor.rules import Finding
+from advisor.rules.order import sort_findings
 
 _HIDING_KINDS: Final = (GapKind.MODULE, GapKind.VARIABLE, GapKind.VALUE, GapKind.OBJECT)
 _NODE_GROUPS: Final = "nodes.pools"

@@ -21,7 +21,7 @@ from advisor.formats.input_files import InputFile, Role
 from advisor.formats.registry import get_reader
 from advisor.inputs import InputKind, InputOptions, ResolvedInput
 from advisor.model.design import Design
-from advisor.model.design_merge import merge_designs
+from advisor.model.documents.design_merge import merge_designs
 from advisor.model.vocabulary import PoolKind
 from advisor.session import DesignEvaluator
 

@@ -20,10 +20,10 @@ from advisor.formats.reader_context import slugify_name
 from advisor.formats.registry import get_reader
 from advisor.inputs import InputOptions, resolve, split_clusters
 from advisor.inputs.clusters import match_clusters
-from advisor.model.assumed_fields import is_assumed
-from advisor.model.baseline import read_baseline
 from advisor.model.design import Design, is_imported
-from advisor.model.source_location import SourceLocation
+from advisor.model.documents.baseline import read_baseline
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.sections.source_location import SourceLocation
 from advisor.model.text import printable
 from advisor.model.vocabulary import ApiDns, Tool
 from advisor.session import DesignEvaluator

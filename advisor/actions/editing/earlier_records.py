@@ -11,7 +11,7 @@ from pathlib import Path
 from advisor.actions.editing.cluster_files import encode_text
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from advisor.store.designs import DesignStore
 from advisor.store.files import compute_digest
 from advisor.store.records import WRITE_BACK_RECORD, read_record, write_record

@@ -19,7 +19,7 @@ from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.merge import DocumentEdit
 from advisor.formats.yaml.splice import NotMergedError, apply_edits_to_text
 from advisor.model.design import Design
-from advisor.model.ingress_traffic import copy_ingress_defaults
+from advisor.model.queries.ingress_traffic import copy_ingress_defaults
 from advisor.store.files import compute_digest
 
 if TYPE_CHECKING:

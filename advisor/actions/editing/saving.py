@@ -17,7 +17,7 @@ from advisor.errors import AdvisorError
 from advisor.formats.editing.design_text import edit_design_text
 from advisor.formats.input_files import InputFile, Role
 from advisor.model.design import Design
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from advisor.model.text import convert_to_utf8
 from advisor.store.designs import DesignStore, SavedDesignFile
 from advisor.store.files import compute_digest, format_path, is_stream, read_file

@@ -11,13 +11,13 @@ from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.verified_edit import verify_texts
 from advisor.actions.loading.cluster import Cluster
 from advisor.actions.repair import FixFieldChange
+from advisor.changes.update_behavior import get_update_behavior
 from advisor.errors import AdvisorError
 from advisor.formats.registry import get_reader
 from advisor.inputs import InputKind, ResolvedInput
 from advisor.inputs.file_users import find_other_users
 from advisor.model import paths
 from advisor.rules import Finding
-from advisor.update_behavior import get_update_behavior
 
 
 class SharingDeployment(NamedTuple):

@@ -21,13 +21,17 @@ from advisor.formats.editing.concurrent_edits import (
     revert_fields,
 )
 from advisor.formats.editing.user_edits import drop_confirmed, dump_values, list_differences
-from advisor.model.assumed_fields import find_covering_path, is_assumed, remove_answered_fields
-from advisor.model.baseline import read_baseline, record_baseline
 from advisor.model.changes import apply_changes
-from advisor.model.declarations import Declarations, Installer
 from advisor.model.derived_fields import digest_value
 from advisor.model.design import Design
-from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+from advisor.model.documents.baseline import read_baseline, record_baseline
+from advisor.model.imported.assumed_fields import (
+    find_covering_path,
+    is_assumed,
+    remove_answered_fields,
+)
+from advisor.model.sections.declarations import Declarations, Installer
+from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.store.origins import describe_origin
 
 

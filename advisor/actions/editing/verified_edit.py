@@ -30,7 +30,7 @@ from advisor.formats.yaml.splice import NotMergedError, apply_edits_to_text
 from advisor.model import paths
 from advisor.model.changes import Changes, apply_changes
 from advisor.model.design import Design
-from advisor.model.document import edit_document
+from advisor.model.documents.document import edit_document
 from advisor.rules import Finding, Severity
 
 

@@ -34,12 +34,12 @@ from advisor.formats.registry import get_reader
 from advisor.formats.writing import coverage_of
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
-from advisor.model.baseline import read_baseline
 from advisor.model.derived_fields import digest_value
 from advisor.model.design import Design
-from advisor.model.design_merge import merge_designs
-from advisor.model.ingress_traffic import copy_ingress_defaults
+from advisor.model.documents.baseline import read_baseline
+from advisor.model.documents.design_merge import merge_designs
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.ingress_traffic import copy_ingress_defaults
 from advisor.model.text import printable
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioResult

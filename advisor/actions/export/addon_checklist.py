@@ -16,7 +16,7 @@ from advisor.evaluate import Evaluation
 from advisor.explore.platforms import apply_decision
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.team_addons import TEAM
+from advisor.model.queries.team_addons import TEAM
 
 
 class _Switch(NamedTuple):

@@ -36,11 +36,11 @@ from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.registry import get_reader
 from advisor.formats.writing import Export, versions
 from advisor.model import paths
-from advisor.model.baseline import is_unedited
-from advisor.model.company import COMPANY_FIELDS
 from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design, Origin, is_imported
+from advisor.model.documents.baseline import is_unedited
 from advisor.model.gaps import Gap
+from advisor.model.sections.company import COMPANY_FIELDS
 from advisor.model.vocabulary import Tool
 from advisor.plan.kubernetes_version import describe_expired_version
 from advisor.rules import Finding, Severity
@@ -142,7 +142,7 @@ def export(cluster: Cluster, target: str, *, tool_version: str | None = None) ->
     if result.export.holds_design and (unread := _describe_unread_settings(cluster)):
         result = replace(result, warning=f"{result.warning} {unread}".lstrip())
     if cluster.design.workload.shapes:
-        from advisor.recommend.nodes import describe_missing_nodes  # slow to import
+        from advisor.recommend.derivation.nodes import describe_missing_nodes  # slow to import
 
         if missing := describe_missing_nodes(cluster.design, cluster.context.catalog):
             result = replace(result, warning=f"{result.warning} {missing}".lstrip())

@@ -13,10 +13,10 @@ from advisor.actions.export_history.record import ExportRecord
 from advisor.actions.loading.folder_design import format_export_command
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.input_files import DESIGN_FILE
-from advisor.model.comments import write_keeping_comments
 from advisor.model.design import Design
-from advisor.model.document import read_design
-from advisor.model.folder_design import (
+from advisor.model.documents.comments import write_keeping_comments
+from advisor.model.documents.document import read_design
+from advisor.model.documents.folder_design import (
     convert_to_folder_design,
     list_different_fields,
 )

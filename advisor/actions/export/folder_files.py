@@ -33,7 +33,7 @@ from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.versions import choose_tool_release
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.inputs.exported_folder import KIND
-from advisor.model.folder_design import list_different_fields
+from advisor.model.documents.folder_design import list_different_fields
 from advisor.model.vocabulary import Tool
 from advisor.store.output_folder import OutputFile, OutputKind, hash_content, is_kept
 

@@ -22,7 +22,7 @@ from advisor.model.derived_fields import (
     update_origin,
 )
 from advisor.model.design import Design, is_imported
-from advisor.recommend.given import AUTOSCALER, FIXED_BY_DEPLOYMENT, follows_from_answers
+from advisor.recommend.answers.given import AUTOSCALER, FIXED_BY_DEPLOYMENT, follows_from_answers
 from advisor.rules import Severity
 from advisor.session import Session
 

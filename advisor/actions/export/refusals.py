@@ -10,7 +10,7 @@ from advisor.evaluate import Evaluation
 from advisor.formats.coverage import State
 from advisor.formats.writing import Export
 from advisor.model.design import Design, is_imported
-from advisor.model.ingress_traffic import list_load_balancer_groups
+from advisor.model.queries.ingress_traffic import list_load_balancer_groups
 from advisor.model.vocabulary import LoadBalancerController, Tool
 from advisor.plan.provisioning import vpc_exists
 from advisor.rules import Finding, Severity

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from advisor.model.baseline import record_baseline
 from advisor.model.design import Design, is_imported
+from advisor.model.documents.baseline import record_baseline
 
 if TYPE_CHECKING:
     from advisor.actions.editing.cluster_files import ClusterFiles

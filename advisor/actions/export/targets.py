@@ -6,7 +6,7 @@ from advisor.actions.loading.cluster import Cluster
 from advisor.decisions.conditions import has_private_nodes, is_eks
 from advisor.inputs import STDIN
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import NatMode, Tool
 from advisor.store.files import append_name_suffix, slugify_design_name
 

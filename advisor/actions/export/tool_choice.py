@@ -23,9 +23,9 @@ from advisor.model.vocabulary import NatMode, Tool
 from advisor.plan.provisioning import vpc_exists
 from advisor.plan.resources import ResourceKind
 from advisor.recommend import OptionRow
-from advisor.recommend.answers import get_question
-from advisor.recommend.ordering import Candidate, choose
-from advisor.recommend.reasons import explain_choice
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.ranking.ordering import Candidate, choose
+from advisor.recommend.ranking.reasons import explain_choice
 from advisor.recommend.recommender import list_architecture_questions
 from advisor.rules import Finding, Severity
 from advisor.rules.rule import PLACEHOLDER_RULES

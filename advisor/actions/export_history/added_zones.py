@@ -6,9 +6,9 @@ from dataclasses import replace
 
 from advisor.actions.export_history.record import ExportRecord
 from advisor.catalog import Catalog
+from advisor.changes.update_behavior import keep_control_plane_zones
 from advisor.formats import writing
 from advisor.formats.exporting.result import Export
-from advisor.update_behavior import keep_control_plane_zones
 
 
 def keep_cluster_subnets(export: Export, earlier: ExportRecord, catalog: Catalog) -> Export:

@@ -17,8 +17,9 @@ from advisor.changes import EditFacts, Loss, LossKind
 from advisor.changes.guards import build_transition, run_guards
 from advisor.changes.guards.access import require_remaining_admin
 from advisor.changes.transition import Transition
-from advisor.decisions.company import describe_changed_entries
-from advisor.decisions.field_titles import name_field, name_setting
+from advisor.changes.update_behavior import FIXED_AT_CREATION, FieldUpdate
+from advisor.decisions.questions.company import describe_changed_entries
+from advisor.decisions.wording.field_titles import name_field, name_setting
 from advisor.errors import NotFoundError
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.change_steps import (
@@ -37,10 +38,9 @@ from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.steps.lines import Command, Detail
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.folder_design import NOT_DEPLOYED
+from advisor.model.documents.folder_design import NOT_DEPLOYED
 from advisor.model.text import printable
 from advisor.store.output_folder import COPIES_FOLDER
-from advisor.update_behavior import FIXED_AT_CREATION, FieldUpdate
 
 NEW_CLUSTER_FILE: Final = ".k8s-advisor-new-cluster"
 """Lists the changes that need a new cluster. Only the user knows when the old one is gone."""

@@ -11,7 +11,6 @@ from advisor.decisions.conditions import CILIUM, has_vpc_pod_ips
 from advisor.formats import writing
 from advisor.formats.exporting.result import Export
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.derived_fields import (
     has_derived_architecture,
     is_derived,
@@ -19,8 +18,9 @@ from advisor.model.derived_fields import (
     record_given_fields,
 )
 from advisor.model.design import Design
-from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
-from advisor.model.ingress_traffic import retire_unused_defaults
+from advisor.model.imported.assumed_fields import is_stand_in
+from advisor.model.queries.ingress_traffic import retire_unused_defaults
+from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.vocabulary import LoadBalancerKind
 from advisor.recommend.stages.ingress import prefers_alb
 

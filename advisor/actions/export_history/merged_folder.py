@@ -17,7 +17,7 @@ from advisor.actions.export_history.record import ExportRecord
 from advisor.formats.exporting.folder_scripts import STEP_SCRIPTS
 from advisor.formats.exporting.history import HistoryEntry
 from advisor.model.design import Design
-from advisor.model.design_merge import merge_designs
+from advisor.model.documents.design_merge import merge_designs
 from advisor.store.content_digests import FORMATTED_SUFFIXES, has_same_content
 from advisor.store.merge_conflicts import split_conflict_sides
 from advisor.store.output_folder import FolderRecord, OutputFile, Replace

@@ -12,8 +12,8 @@ from advisor.errors import AdvisorError
 from advisor.formats.exporting.history import HistoryEntry
 from advisor.model.derived_fields import RECORD_FIELDS, update_origin
 from advisor.model.design import Design, Origin, is_imported
-from advisor.model.document import read_design, write_design
-from advisor.model.shapes import PodShape
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.sections.shapes import PodShape
 from advisor.store.output_folder import DamagedRecordError
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.vocabulary import Tool
 
 

@@ -6,6 +6,7 @@ import re
 from typing import Final
 
 from advisor.changes.transition import Transition
+from advisor.changes.update_behavior import FieldUpdate, UpdateBehavior
 from advisor.errors import AdvisorError
 from advisor.formats import writing
 from advisor.formats.coverage import State
@@ -13,7 +14,6 @@ from advisor.formats.exporting.change_steps import get_own_files
 from advisor.formats.exporting.result import Export
 from advisor.model import paths
 from advisor.model.changes import apply_changes
-from advisor.update_behavior import FieldUpdate, UpdateBehavior
 
 _COMMENT: Final = re.compile(r"^ *#.*\n| {2,}# .*", re.MULTILINE)
 

@@ -37,7 +37,7 @@ from advisor.formats.registry import get_reader
 from advisor.formats.yaml.documents import parse_documents
 from advisor.inputs import STDIN, resolve
 from advisor.model.design import Design
-from advisor.model.design_merge import merge_designs
+from advisor.model.documents.design_merge import merge_designs
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
 from advisor.model.vocabulary import Tool

@@ -11,7 +11,7 @@ from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import remove_record
 from advisor.model.design import Design
-from advisor.recommend.fix_answers import is_count, name_groups
+from advisor.recommend.edits.fix_answers import is_count, name_groups
 from advisor.session import compute_effect
 
 

@@ -22,9 +22,9 @@ from advisor.errors import (
 )
 from advisor.evaluate import Evaluation
 from advisor.inputs import STDIN, InputKind
-from advisor.model.comments import write_keeping_comments
 from advisor.model.derived_fields import has_derived_architecture
-from advisor.model.document import write_design
+from advisor.model.documents.comments import write_keeping_comments
+from advisor.model.documents.document import write_design
 from advisor.session import Session
 from advisor.store.designs import DesignStore, SavedDesignFile
 from advisor.store.files import is_path

@@ -32,8 +32,8 @@ from advisor.formats.input_files import Role
 from advisor.formats.reader_context import slugify_name
 from advisor.formats.registry import bundled_formats
 from advisor.formats.writing import coverage_of
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.changes import apply_changes
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.rules import Finding, RuleBook, Severity
 
 _STILL_THERE: Final = "the edited file would still have this finding"

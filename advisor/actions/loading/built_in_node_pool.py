@@ -9,7 +9,7 @@ from typing import Final
 
 from advisor.formats.objects.inventory import KubernetesObject
 from advisor.model.design import Design
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 from advisor.model.vocabulary import PoolKind
 
 _NAME: Final = "general-purpose"

@@ -16,8 +16,8 @@ from advisor.evaluate import Evaluation, add_architecture_advice
 from advisor.inputs import InputOptions, LoadedDesign, ResolvedInput
 from advisor.model.design import Design
 from advisor.model.gaps import Gap
+from advisor.model.sections.source_location import SourceLocation
 from advisor.model.shell import quote_shell_word
-from advisor.model.source_location import SourceLocation
 from advisor.model.vocabulary import Tool
 from advisor.store.origins import (
     OriginalFileText,
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from advisor.actions.loading.manifests import AttachedObjects, Manifests
     from advisor.formats.import_result import ImportResult
     from advisor.formats.objects.inventory import Inventory
-    from advisor.plan.simulation import Verdict
+    from advisor.plan.placement.simulation import Verdict
 
 
 @dataclass(frozen=True, eq=False, repr=False)
@@ -157,7 +157,7 @@ class Cluster:
         """The simulated scheduling of the pod shapes; None if the design has none."""
         if not self.design.workload.shapes:
             return None
-        from advisor.plan.prerequisites import assess_scheduling
+        from advisor.plan.placement.prerequisites import assess_scheduling
 
         verdict = assess_scheduling(self.design, self.context.catalog)
         if self.objects is None:

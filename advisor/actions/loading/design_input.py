@@ -11,8 +11,8 @@ from advisor.errors import (
 )
 from advisor.inputs import ResolvedInput
 from advisor.model.design import Design
-from advisor.model.infrastructure import Placement
 from advisor.model.parse import parse_yaml
+from advisor.model.sections.infrastructure import Placement
 
 
 def read_design_input(resolved: ResolvedInput, context: Context) -> Design:
@@ -20,7 +20,9 @@ def read_design_input(resolved: ResolvedInput, context: Context) -> Design:
     try:
         design = resolved.design()
     except DesignError as error:
-        from advisor.model.validation_errors import InvalidDesign  # only an error needs it
+        from advisor.model.documents.validation_errors import (
+            InvalidDesign,  # only an error needs it
+        )
 
         problems = error.problems if isinstance(error, InvalidDesign) else ()
         # A misspelled region makes every AZ invalid. Report the cause, not the AZs.

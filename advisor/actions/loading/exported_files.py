@@ -21,13 +21,13 @@ from advisor.formats.input_files import InputFile, Role
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.inputs import ResolvedInput
 from advisor.inputs.exported_folder import KIND
-from advisor.model.declarations import Declarations, DeclaredAccessEntry
 from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design
 from advisor.model.design_gaps import add_gaps
-from advisor.model.design_merge import merge_designs
-from advisor.model.folder_design import list_different_fields
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.documents.design_merge import merge_designs
+from advisor.model.documents.folder_design import list_different_fields
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.declarations import Declarations, DeclaredAccessEntry
 from advisor.model.vocabulary import EksAuthMode
 
 _generated_readings: dict[tuple[str, str], Design] = {}

@@ -16,8 +16,8 @@ from advisor.inputs import InputKind, ResolvedInput
 from advisor.inputs.exported_folder import ExportedFolder
 from advisor.model.derived_fields import RECORD_FIELDS, update_origin
 from advisor.model.design import Design
-from advisor.model.document import read_design, write_design
-from advisor.model.folder_design import (
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.documents.folder_design import (
     NOT_DEPLOYED,
     convert_to_folder_design,
     list_different_fields,

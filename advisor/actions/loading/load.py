@@ -399,7 +399,7 @@ def _input_arguments(
 ) -> tuple[str, InputOptions]:
     stream = None
     if isinstance(source, Design):
-        from advisor.model.document import write_design
+        from advisor.model.documents.document import write_design
 
         reference, stream = STDIN, BytesIO(write_design(source).encode())
     else:

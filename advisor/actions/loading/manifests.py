@@ -31,11 +31,11 @@ from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.design_fields import fill_design
 from advisor.in_cluster.problems import Problem
 from advisor.in_cluster.software import LOAD_BALANCER_CONTROLLER
-from advisor.model.assumed_fields import knowledge
 from advisor.model.design_gaps import add_gaps
 from advisor.model.gaps import Gap, GapKind
-from advisor.model.position import Position
+from advisor.model.imported.assumed_fields import knowledge
 from advisor.model.text import printable
+from advisor.model.values.position import Position
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

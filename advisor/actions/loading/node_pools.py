@@ -35,16 +35,20 @@ from advisor.in_cluster.cluster import JoinedCluster
 from advisor.model import paths
 from advisor.model.design import Design, is_imported
 from advisor.model.gaps import Gap, GapKind
-from advisor.model.infrastructure import MAX_POOLS, NodePool
-from advisor.model.position import Position
+from advisor.model.sections.infrastructure import MAX_POOLS, NodePool
+from advisor.model.values.position import Position
 from advisor.model.vocabulary import Architecture, NodeAutoscaler, NodeSubnets, PoolKind
-from advisor.plan.autoscaling import launch_nodes
+from advisor.plan.capacity.node_templates import build_node_template
+from advisor.plan.karpenter.node_claims import (
+    NODE_POOL_LABEL,
+    launch_node_claims,
+    list_spread_workloads,
+)
 from advisor.plan.layout import pool_zones
-from advisor.plan.node_claims import NODE_POOL_LABEL, launch_node_claims, list_spread_workloads
-from advisor.plan.node_templates import build_node_template
-from advisor.plan.pod_sets import collect_cluster_pods
-from advisor.plan.simulation import build_scheduling_model
-from advisor.plan.zone_capacity import needs_spare_nodes
+from advisor.plan.nodes.zone_capacity import needs_spare_nodes
+from advisor.plan.placement.autoscaling import launch_nodes
+from advisor.plan.placement.simulation import build_scheduling_model
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.scheduling import NodeTemplate, PodSet, count_pods_per_node
 from advisor.scheduling.eligibility import iter_label_requirements, value_meets
 from advisor.scheduling.node_claims import (

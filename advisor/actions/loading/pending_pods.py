@@ -11,8 +11,8 @@ from typing import Final
 
 from advisor.actions.context import Context
 from advisor.evaluate import Evaluation, get_rule_facts
-from advisor.plan.pending_reasons import explain_pending
-from advisor.plan.simulation import Verdict
+from advisor.plan.placement.pending_reasons import explain_pending
+from advisor.plan.placement.simulation import Verdict
 
 _FACT: Final = "unplaceable_workloads"
 _MAX_LISTED: Final = 10

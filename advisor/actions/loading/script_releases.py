@@ -14,7 +14,7 @@ from advisor.formats.objects.fields import UNKNOWN, as_known_text, as_mapping, g
 from advisor.formats.objects.gitops import build_release
 from advisor.formats.objects.inventory import ChartRelease, Inventory
 from advisor.inputs.install_script import InstallScript, ScriptChart
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 
 def build_script_source(script: InstallScript) -> ObjectSource:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from advisor.catalog import Catalog
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import PoolKind
-from advisor.plan.node_templates import build_node_template
-from advisor.plan.pod_sets import collect_cluster_pods
+from advisor.plan.capacity.node_templates import build_node_template
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.scheduling import is_eligible
 
 

@@ -14,13 +14,13 @@ from advisor.formats.objects.fields import MAX_REPLICAS, as_mapping
 from advisor.formats.workloads import WorkloadTotals
 from advisor.formats.workloads.merging import merge_shapes
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import UNREAD_SWITCHES, Application, Design, is_imported
-from advisor.model.shapes import PodShape
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.workload_kinds import read_kinds
+from advisor.model.sections.shapes import PodShape
 from advisor.model.vocabulary import ApplicationVolume, LoadBalancerController, Scheme
-from advisor.model.workload_kinds import read_kinds
-from advisor.plan.applications import derive_application_name
-from advisor.plan.workloads import get_default_pod_requests
+from advisor.plan.pods.applications import derive_application_name
+from advisor.plan.pods.workloads import get_default_pod_requests
 from advisor.scheduling import PodSet
 from advisor.scheduling.drain import find_permanent_block
 

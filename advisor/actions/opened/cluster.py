@@ -32,8 +32,8 @@ from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.formats.editing.concurrent_edits import is_in_files
 from advisor.formats.import_result import with_file_findings
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
 from advisor.rules import Finding

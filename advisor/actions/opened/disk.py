@@ -12,7 +12,7 @@ from advisor.actions.loading.load import load_reference, read_cluster
 from advisor.errors import AdvisorError
 from advisor.inputs import InputOptions, ResolvedInput, resolve, split_clusters
 from advisor.model.gaps import GapKind
-from advisor.model.source_location import SourceLocation
+from advisor.model.sections.source_location import SourceLocation
 from advisor.model.text import printable
 from advisor.store.files import is_path
 

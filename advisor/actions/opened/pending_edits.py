@@ -15,9 +15,13 @@ from advisor.formats.editing.user_edits import (
     pair_children,
     rebuild_container,
 )
-from advisor.model.assumed_fields import is_assumed, remove_answered_fields, split_field_path
 from advisor.model.changes import Changes, apply_changes
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import (
+    is_assumed,
+    remove_answered_fields,
+    split_field_path,
+)
 from advisor.model.text import printable
 
 

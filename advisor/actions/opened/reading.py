@@ -27,8 +27,8 @@ from advisor.evaluate import Evaluation
 from advisor.formats.editing.concurrent_edits import is_in_files, list_changed_values
 from advisor.formats.editing.user_edits import record_imported_values
 from advisor.inputs import LoadedDesign
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.store.origins import describe_origin
 
 _CACHE_SIZE: Final = 12

@@ -21,7 +21,7 @@ from advisor.formats.yaml.files import YamlFiles
 from advisor.formats.yaml.merge import apply_edits
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model import paths
-from advisor.model.document import edit_document
+from advisor.model.documents.document import edit_document
 from advisor.model.vocabulary import Tool
 from advisor.rules import Finding
 from advisor.upgrade import Step, UpgradePlan

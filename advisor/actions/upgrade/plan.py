@@ -45,9 +45,9 @@ from advisor.formats.yaml.splice import NotMergedError
 from advisor.inputs import STDIN, InputOptions, resolve_fleet
 from advisor.inputs.access import DiskAccess
 from advisor.model import paths
-from advisor.model.assumed_fields import Certainty, is_assumed, knowledge
 from advisor.model.design import Design
 from advisor.model.gaps import Gap, GapKind
+from advisor.model.imported.assumed_fields import Certainty, is_assumed, knowledge
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import ApiDns, Tool
 from advisor.upgrade import RemovedApiUsage, UpgradePlan

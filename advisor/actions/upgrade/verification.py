@@ -24,7 +24,7 @@ from advisor.formats.registry import get_reader
 from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.inputs import InputKind, ResolvedInput
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.text import printable
 from advisor.rules import Finding, Severity
 from advisor.upgrade import Step, UpgradePlan

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import Transition
 from advisor.errors import LastAdminError
-from advisor.model.assumed_fields import is_assumed
-from advisor.model.company import RoleAccess
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.sections.company import RoleAccess
 from advisor.model.text import printable
 from advisor.model.vocabulary import EksAuthMode, UserAuthentication
 

@@ -8,7 +8,7 @@ from typing import Final
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import GroupChange, Transition
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import NodePool, list_purchase_shares
+from advisor.model.sections.infrastructure import NodePool, list_purchase_shares
 from advisor.model.vocabulary import Purchase
 
 _FAMILY_COMMITMENTS: Final = frozenset(

@@ -12,7 +12,7 @@ from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import GroupChange, Transition
 from advisor.changes.volume_performance import list_volume_losses
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool, Volume
+from advisor.model.sections.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
     Architecture,
@@ -21,7 +21,7 @@ from advisor.model.vocabulary import (
     PoolKind,
 )
 from advisor.plan.layout import pool_zones
-from advisor.plan.node_groups import hosts_addons
+from advisor.plan.nodes.node_groups import hosts_addons
 
 _ALL_SPOT: Final = 100
 _SAME_SIZE: Final = Decimal("0.95")
@@ -47,7 +47,7 @@ def find_more_spot(transition: Transition) -> Iterator[Loss]:
             message += ", all at once because they have one instance type"
         confirm = f"The pods tolerate interruption at two minutes' notice{volumes}."
         # Imported here, because it loads every question.
-        from advisor.decisions.eviction_wording import describe_spot_interruption
+        from advisor.decisions.wording.eviction_wording import describe_spot_interruption
 
         confirm = f"{confirm} {describe_spot_interruption(after)}".rstrip()
         yield Loss(LossKind.INTERRUPTION, "interruptions", message, confirm, (name,))

@@ -7,9 +7,9 @@ from typing import Final
 
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import GroupChange, Transition
+from advisor.changes.update_behavior import UpdateBehavior, get_update_behavior
 from advisor.model.vocabulary import NODE_POOL_KINDS, Logging
 from advisor.plan.provisioning import takes_etcd_backups
-from advisor.update_behavior import UpdateBehavior, get_update_behavior
 
 _NO_AUDIT: Final = "No audit or compliance rule needs older logs."
 

@@ -9,11 +9,10 @@ from typing import Final
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import Transition
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design, is_imported
 from advisor.model.gaps import GapKind
-from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
-from advisor.model.ingress_traffic import (
+from advisor.model.imported.assumed_fields import is_stand_in
+from advisor.model.queries.ingress_traffic import (
     DEFAULT_CLASS,
     accepts_old_tls,
     get_ingress_class,
@@ -21,6 +20,7 @@ from advisor.model.ingress_traffic import (
     needs_node_ports,
     serves_class,
 )
+from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.vocabulary import (
     ApiLoadBalancer,
     LoadBalancerController,

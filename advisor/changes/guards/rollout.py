@@ -7,13 +7,13 @@ from typing import Final
 
 from advisor.changes.losses import Loss, LossKind
 from advisor.changes.transition import GroupChange, Transition
+from advisor.changes.update_behavior import UpdateBehavior, explain_missing_kops_setting
 from advisor.model.design import is_imported
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_auto_mode
 from advisor.model.paths import get_plain
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import EtcdTopology, ImageFamily, ImdsTokens, PoolKind, Tool
 from advisor.scheduling.eligibility import iter_label_requirements
-from advisor.update_behavior import UpdateBehavior, explain_missing_kops_setting
 from advisor.versions import parse_major_minor
 
 _MAX_NAMES: Final = 5
@@ -146,7 +146,7 @@ def find_new_cluster(transition: Transition) -> Iterator[Loss]:
     """Some settings are fixed when a cluster is created."""
     if fields := transition.irreversible_fields:
         # Imported here, because it loads every question.
-        from advisor.decisions.field_titles import name_field
+        from advisor.decisions.wording.field_titles import name_field
 
         titles = list(dict.fromkeys(f'"{name_field(path)}"' for path in fields))
         message = f"a change of {_join_names(titles)} needs a new cluster"

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from typing import Any, NamedTuple
 
-from advisor.model.declarations import Installer
+from advisor.model.sections.declarations import Installer
 from advisor.resources import find_bundled_directory
 from advisor.rules.functions import version_at_least
 

@@ -14,8 +14,8 @@ from pydantic import ValidationError
 from advisor.formats.import_result import Place, ValueOrigin
 from advisor.formats.reader_context import DesignRecorder
 from advisor.model.design import Design
-from advisor.model.infrastructure import Network
-from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.model.sections.infrastructure import Network
+from advisor.plan.network.pod_subnets import list_pod_subnets
 from advisor.plan.provisioning import vpc_exists
 
 RECORD_KEY: Final = "k8s-advisor/existing-network"

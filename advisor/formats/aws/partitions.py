@@ -1,5 +1,5 @@
 """The AWS partition of a Region."""
 
-from advisor.model.arns import get_aws_partition
+from advisor.model.values.arns import get_aws_partition
 
 __all__ = ["get_aws_partition"]

@@ -49,7 +49,7 @@ from advisor.formats.aws.values import ResolvedValue
 from advisor.formats.import_result import DECLARED, LocatedDocumentError, ValueOrigin
 from advisor.formats.importing.node_groups import ImportedNodeGroup
 from advisor.formats.reader_context import DesignRecorder, get_nested
-from advisor.model.unseen_resources import LOAD_BALANCER_FIELDS
+from advisor.model.imported.unseen_resources import LOAD_BALANCER_FIELDS
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

@@ -11,10 +11,10 @@ from typing import Final
 from advisor.addons.addon import Installation
 from advisor.addons.tags import select_efs_tags, select_tags_for_unquoted_flag
 from advisor.addons.target import Distribution
-from advisor.formats.aws.writing.account import is_imported_stack
-from advisor.formats.aws.writing.auto_mode import has_built_in_node_pools
 from advisor.formats.aws.writing.features import BUILT_IN_POOLS
-from advisor.formats.aws.writing.karpenter import DISCOVERY_TAG
+from advisor.formats.aws.writing.nodes.auto_mode import has_built_in_node_pools
+from advisor.formats.aws.writing.nodes.karpenter import DISCOVERY_TAG
+from advisor.formats.aws.writing.stacks.account import is_imported_stack
 from advisor.formats.coverage import Verdict, approximated, not_expressible
 from advisor.formats.exporting.account_coverage import quote_keys
 from advisor.formats.exporting.bundle_model.description import Deployment
@@ -24,8 +24,8 @@ from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.steps.calls import Call, Expansion, call_function, call_program
 from advisor.formats.steps.library import BASICS
 from advisor.formats.steps.step import Consent, Mode, Notice, Once, Prose, Step
-from advisor.model.company import Account
 from advisor.model.design import Design
+from advisor.model.sections.company import Account
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.provisioning import vpc_exists
 

@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator
 from typing import Any, Final
 
-from advisor.decisions.geographies import needs_opt_in
+from advisor.decisions.patches.geographies import needs_opt_in
 from advisor.formats.aws.partitions import get_aws_partition
 from advisor.formats.aws.writing.features import get_kubernetes_minor
 from advisor.formats.aws.writing.iam_policies import build_policy_document
@@ -27,9 +27,9 @@ from advisor.formats.exporting.draft import has_dns_zone
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.calls import Call, call_program
-from advisor.model.company import Account
-from advisor.plan.control_plane import NONCURRENT_VERSION_DAYS
-from advisor.plan.replication import backup_regions
+from advisor.model.sections.company import Account
+from advisor.plan.components.control_plane import NONCURRENT_VERSION_DAYS
+from advisor.plan.traffic.replication import backup_regions
 
 PREFLIGHT: Final = "preflight.sh"
 PREPARE: Final = "prepare.sh"

@@ -15,17 +15,19 @@ from advisor.addons.addon import Addon
 from advisor.addons.protections import LOG_KEY_ARN
 from advisor.addons.target import Credentials, Distribution
 from advisor.formats.aws.partitions import get_aws_partition
-from advisor.formats.aws.writing.addon_statements import build_addon_statements
-from advisor.formats.aws.writing.auto_mode_tags import build_attached_tag_policy
-from advisor.formats.aws.writing.flow_logs import build_flow_log_resources
+from advisor.formats.aws.writing.addons.statements import build_addon_statements
 from advisor.formats.aws.writing.iam_policies import (
     MAX_MANAGED_POLICY_LENGTH,
     build_managed_policy_arn,
     build_policy_document,
     build_service_trust_policy,
 )
-from advisor.formats.aws.writing.interruptions import build_interruption_queue
-from advisor.formats.aws.writing.intrinsics import (
+from advisor.formats.aws.writing.log_key import encrypt_log_groups
+from advisor.formats.aws.writing.network.flow_logs import build_flow_log_resources
+from advisor.formats.aws.writing.nodes.auto_mode_tags import build_attached_tag_policy
+from advisor.formats.aws.writing.nodes.interruptions import build_interruption_queue
+from advisor.formats.aws.writing.nodes.node_class import build_node_class_access
+from advisor.formats.aws.writing.stacks.intrinsics import (
     Value,
     build_cfn_resource,
     get_att,
@@ -33,18 +35,16 @@ from advisor.formats.aws.writing.intrinsics import (
     sub,
     to_logical_id,
 )
-from advisor.formats.aws.writing.log_key import encrypt_log_groups
-from advisor.formats.aws.writing.logical_ids import QUEUE
-from advisor.formats.aws.writing.node_class import build_node_class_access
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_stack_name
+from advisor.formats.aws.writing.stacks.logical_ids import QUEUE
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate, to_stack_name
 from advisor.formats.exporting.bundle_model.description import (
     CONTROL_PLANE_ROLES,
     WORKER_ROLES,
     Deployment,
 )
 from advisor.model.design import Design
+from advisor.model.queries.vpc_cidrs import list_stated_vpc_cidrs
 from advisor.model.vocabulary import Interruption
-from advisor.model.vpc_cidrs import list_stated_vpc_cidrs
 from advisor.plan.layout import zones_in_use
 
 ADDON_STACK_FILE: Final = "aws/addons.yaml"

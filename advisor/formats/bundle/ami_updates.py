@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterable, Iterator
 from enum import StrEnum
 from typing import Final
 
-from advisor.formats.aws.writing.amis import get_custom_ami
 from advisor.formats.aws.writing.features import ComputeForm
-from advisor.formats.aws.writing.karpenter import get_karpenter_custom_ami
+from advisor.formats.aws.writing.nodes.amis import get_custom_ami
+from advisor.formats.aws.writing.nodes.karpenter import get_karpenter_custom_ami
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import is_windows_pool
 from advisor.formats.exporting.folder import INSTALL
@@ -17,8 +17,8 @@ from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.lines import Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import AMI_UPDATE_INTERVAL
 
 _EXPORT_AGAIN: Final = f"export again and run ./{CHANGE_SCRIPT}"

@@ -15,15 +15,21 @@ from advisor.formats.aws.writing.iam_policies import (
     build_policy_document,
     build_service_trust_policy,
 )
-from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, get_att, ref, sub
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_stack_name
+from advisor.formats.aws.writing.stacks.intrinsics import (
+    Value,
+    build_cfn_resource,
+    get_att,
+    ref,
+    sub,
+)
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate, to_stack_name
 from advisor.formats.exporting.bundle_model.buckets import Bucket, get_replica_name
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.bundle_model.placeholders import mark_missing_answers
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
-from advisor.plan.failover import choose_snapshot_interval_hours
-from advisor.plan.replication import backup_regions
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.plan.regions.failover import choose_snapshot_interval_hours
+from advisor.plan.traffic.replication import backup_regions
 
 BACKUP_STACK_FILE: Final = "aws/backups.yaml"
 REPLICATION_ROLE_OUTPUT: Final = "ReplicationRoleArn"

@@ -10,7 +10,7 @@ from advisor.formats.bundle.network_prerequisites import list_network_checks
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.steps.calls import Call, call_program
 from advisor.model.design import Design
-from advisor.plan.addresses import plan_addresses
+from advisor.plan.addresses.address_plan import plan_addresses
 from advisor.plan.layout import zones_in_use
 from advisor.plan.provisioning import vpc_exists
 from advisor.plan.quotas import plan_quotas

@@ -35,13 +35,13 @@ from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.placeholder_pods import exports_placeholder_pods
 from advisor.model.design import Design
 from advisor.model.paths import get as get_field
+from advisor.model.queries.team_addons import TEAM, TEAM_ADDON_PURPOSES
+from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.setup import Setup
-from advisor.model.team_addons import TEAM, TEAM_ADDON_PURPOSES
 from advisor.model.vocabulary import Alerting, RegionMode
-from advisor.model.zone_goals import CAPACITY_FIELD
-from advisor.plan.failover import choose_snapshot_interval_hours
 from advisor.plan.provisioning import uses_existing_endpoints
-from advisor.plan.replication import backup_regions
+from advisor.plan.regions.failover import choose_snapshot_interval_hours
+from advisor.plan.traffic.replication import backup_regions
 
 _POLICY: Final = "security.network_policy"
 _ENFORCED_ANYWAY: Final = Verdict(

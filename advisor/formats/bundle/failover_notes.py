@@ -25,12 +25,18 @@ from advisor.formats.steps.lines import Detail, Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.formats.steps.step import Consent, Notice, Prose
 from advisor.model.design import Design
-from advisor.model.ingress_traffic import has_both_schemes, needs_layer_4_nlb
-from advisor.model.team_addons import installs_velero
+from advisor.model.queries.ingress_traffic import has_both_schemes, needs_layer_4_nlb
+from advisor.model.queries.team_addons import installs_velero
 from advisor.model.vocabulary import RegionMode, ServiceDns
-from advisor.plan.failover import DataCopy, Failover, TrafficSwitch, copies_snapshots, plan_failover
-from advisor.plan.replication import backup_regions, list_additional_cluster_regions
-from advisor.plan.standby import is_standby_smaller
+from advisor.plan.regions.failover import (
+    DataCopy,
+    Failover,
+    TrafficSwitch,
+    copies_snapshots,
+    plan_failover,
+)
+from advisor.plan.regions.standby import is_standby_smaller
+from advisor.plan.traffic.replication import backup_regions, list_additional_cluster_regions
 
 _ROUTING_FIELD: Final = "regions.dns_routing"
 

@@ -19,9 +19,9 @@ from advisor.formats.exporting.storage_class import WITH_IOPS, WITH_THROUGHPUT
 from advisor.formats.steps.calls import Call, call_program
 from advisor.formats.steps.definitions import format_assignment
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
-from advisor.plan.failover import copies_snapshots
+from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.plan.layout import deduplicate, pool_zones
+from advisor.plan.regions.failover import copies_snapshots
 
 FAILOVER: Final = "failover.sh"
 REPLICAS_ANNOTATION: Final = "k8s-advisor/failover-replicas"

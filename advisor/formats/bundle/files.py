@@ -8,7 +8,7 @@ from functools import cache
 
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.account import render_stack_file
+from advisor.formats.aws.writing.stacks.account import render_stack_file
 from advisor.formats.bundle.account import add_tag_change, drop_unused_tag_options, format_tag_list
 from advisor.formats.bundle.account_scripts import (
     list_required_tools,
@@ -69,7 +69,7 @@ from advisor.formats.steps.step import Consent, Notice, Prose, Step
 from advisor.model.design import Design
 from advisor.model.setup import Setup
 from advisor.model.vocabulary import Tool
-from advisor.plan.address_table import build_address_table
+from advisor.plan.addresses.table import build_address_table
 from advisor.plan.provisioning import with_provisioner
 
 Exporter = Callable[[Design, Catalog, Routing | None], Export]

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, ref
-from advisor.formats.aws.writing.stack_template import (
+from advisor.formats.aws.writing.stacks.intrinsics import Value, build_cfn_resource, ref
+from advisor.formats.aws.writing.stacks.template import (
     CloudFormationTemplate,
     to_stack_name,
     to_tag_list,

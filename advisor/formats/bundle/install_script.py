@@ -32,9 +32,9 @@ from advisor.formats.exporting.folder import INSTALL, MANIFESTS
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.calls import Call, call_program
-from advisor.model.company import list_role_namespaces
+from advisor.model.sections.company import list_role_namespaces
 from advisor.plan.layout import zones_in_use
-from advisor.plan.namespaces import (
+from advisor.plan.pods.namespaces import (
     BUILT_IN_NAMESPACES,
     get_enforced_level,
     list_application_namespaces,

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from advisor.formats.aws.writing.intrinsics import build_cfn_resource, ref
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_stack_name
+from advisor.formats.aws.writing.stacks.intrinsics import build_cfn_resource, ref
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate, to_stack_name
 from advisor.formats.exporting.bundle_model.description import Deployment
 
 

@@ -11,19 +11,19 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.decisions.conditions import lacks_public_subnets
-from advisor.formats.aws.writing.vpc import list_endpoint_services
+from advisor.formats.aws.writing.network.vpc import list_endpoint_services
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import has_private_nodes
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.calls import Call, call_program
 from advisor.formats.steps.lines import Command, Heading
 from advisor.model.design import Design
-from advisor.model.existing_egress import list_tables_without_gateway_endpoint
-from advisor.model.ingress_traffic import list_load_balancer_groups
+from advisor.model.queries.existing_egress import list_tables_without_gateway_endpoint
+from advisor.model.queries.ingress_traffic import list_load_balancer_groups
 from advisor.model.vocabulary import Clients, Environment, NatMode, Scheme, SubnetRole
 from advisor.plan.layout import subnets
-from advisor.plan.network import GATEWAY_ENDPOINTS
-from advisor.plan.pod_subnets import list_new_pod_subnets
+from advisor.plan.network.pod_subnets import list_new_pod_subnets
+from advisor.plan.network.vpc_resources import GATEWAY_ENDPOINTS
 from advisor.plan.provisioning import vpc_exists
 
 _ROLE_TAGS: Final = {

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
-from advisor.formats.aws.writing.added_cidrs import plan_cidr_wait, track_added_cidrs
+from advisor.formats.aws.writing.network.added_cidrs import plan_cidr_wait, track_added_cidrs
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.change_plan import ChangePlan, ChangePlanner
 from advisor.formats.exporting.history import History

@@ -13,7 +13,7 @@ from advisor.formats.bundle.addon_stack import ADDON_STACK_FILE
 from advisor.formats.bundle.smoke_script import SMOKE
 from advisor.formats.coverage import Verdict, approximated, expressed, not_expressible
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.vocabulary import Cni, Interruption, LoadBalancerKind, Logging, PoolKind
 
 _BUILT_IN: Final = "built into EKS"

@@ -21,7 +21,7 @@ from advisor.formats.steps.calls import Call, call_function, call_program
 from advisor.formats.steps.library import Library
 from advisor.formats.steps.step import Consent, Prose
 from advisor.model.design import Design
-from advisor.model.protections import LogGroup, list_encrypted_log_groups
+from advisor.model.queries.protections import LogGroup, list_encrypted_log_groups
 
 _PROTECTION: Final = "protection"
 _LIBRARY: Final = Library("advisor.formats.bundle", "web_acl.sh")

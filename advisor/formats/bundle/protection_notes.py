@@ -11,7 +11,7 @@ from advisor.formats.coverage import Verdict, expressed
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.folder import INSTALL
 from advisor.model.design import Design
-from advisor.model.protections import LogGroup, list_log_groups
+from advisor.model.queries.protections import LogGroup, list_log_groups
 from advisor.model.vocabulary import WafMode
 
 

@@ -13,7 +13,8 @@ from typing import Any, Final
 
 from advisor.addons.protections import ACCESS_LOG_BUCKET, LOG_KEY_ARN, WEB_ACL_ARN
 from advisor.formats.aws.writing.iam_policies import build_policy_document
-from advisor.formats.aws.writing.intrinsics import (
+from advisor.formats.aws.writing.log_key import build_log_key_resources, get_log_key_alias
+from advisor.formats.aws.writing.stacks.intrinsics import (
     Value,
     build_cfn_resource,
     drop_unset_properties,
@@ -21,14 +22,13 @@ from advisor.formats.aws.writing.intrinsics import (
     ref,
     sub,
 )
-from advisor.formats.aws.writing.log_key import build_log_key_resources, get_log_key_alias
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_stack_name
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate, to_stack_name
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.shell import format_command
 from advisor.model.design import Design
-from advisor.model.protections import WAF_RULE_GROUPS
+from advisor.model.queries.protections import WAF_RULE_GROUPS
 from advisor.model.vocabulary import WafMode
-from advisor.plan.control_plane import NONCURRENT_VERSION_DAYS
+from advisor.plan.components.control_plane import NONCURRENT_VERSION_DAYS
 
 LOG_KEY_STACK_FILE: Final = "aws/log-key.yaml"
 ACCESS_LOG_STACK_FILE: Final = "aws/access-logs.yaml"

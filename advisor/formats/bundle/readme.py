@@ -9,7 +9,7 @@ from advisor.addons.addon import Addon
 from advisor.addons.ingress import IngressFacts
 from advisor.addons.target import Distribution, infer_target
 from advisor.decisions.etcd_maintenance import load_etcd_maintenance
-from advisor.formats.aws.writing.api_access import describe_private_endpoint
+from advisor.formats.aws.writing.network.api_access import describe_private_endpoint
 from advisor.formats.bundle import account_scripts, backups
 from advisor.formats.bundle.addon_files import get_committed_folder, get_overrides_file
 from advisor.formats.bundle.ami_updates import AmiUpdate, describe_ami_updates
@@ -35,7 +35,7 @@ from advisor.formats.steps.calls import Call, call_program
 from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.formats.steps.step import Prose, Step
-from advisor.model.team_addons import list_team_addons
+from advisor.model.queries.team_addons import list_team_addons
 from advisor.model.vocabulary import IngressController, Tool
 
 _TOOL_TITLES = {

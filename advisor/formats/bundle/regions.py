@@ -7,17 +7,17 @@ from ipaddress import IPv4Network, ip_network
 from typing import Any, Final
 
 from advisor.catalog import Catalog
-from advisor.decisions.region_changes import build_region_change_patch
+from advisor.decisions.patches.region_changes import build_region_change_patch
 from advisor.errors import ExportError
 from advisor.formats.exporting.bundle_model.buckets import add_bucket_suffix
 from advisor.formats.exporting.bundle_model.routing import plan_routing
 from advisor.model import paths
-from advisor.model.cidrs import PRIVATE_BLOCKS
 from advisor.model.design import Design
+from advisor.model.values.cidrs import PRIVATE_BLOCKS
 from advisor.model.vocabulary import RegionMode, ServiceDns
-from advisor.plan.pod_subnets import list_pod_subnets
-from advisor.plan.replication import list_additional_cluster_regions
-from advisor.plan.standby import build_additional_cluster
+from advisor.plan.network.pod_subnets import list_pod_subnets
+from advisor.plan.regions.standby import build_additional_cluster
+from advisor.plan.traffic.replication import list_additional_cluster_regions
 
 _LONGEST_NAME: Final = 63
 _SHARED_CIDR: Final = "100.64.0.0/10"

@@ -11,7 +11,7 @@ from typing import Final
 
 from advisor.addons.ingress import IngressFacts
 from advisor.addons.target import infer_target
-from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.bundle import health_checks
 from advisor.formats.bundle.script import format_assignments, render_script
 from advisor.formats.exporting.bundle_model.description import Deployment
@@ -21,7 +21,7 @@ from advisor.formats.exporting.result import ExportFile
 from advisor.formats.steps.calls import Call, call_program
 from advisor.model.design import Design
 from advisor.model.vocabulary import IngressController, Tls, TrafficProtocol
-from advisor.plan.failover import TrafficSwitch
+from advisor.plan.regions.failover import TrafficSwitch
 
 ROUTE_HOST: Final = "route-host.sh"
 CONFIRMED_CHART: Final = "1.21.1"

@@ -20,11 +20,11 @@ from advisor.formats.exporting.shell import format_command
 from advisor.formats.exporting.storage_class import needs_storage_class
 from advisor.formats.steps.calls import Call, call_program
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind, Tls
-from advisor.plan.instance_ranges import find_instance_range
-from advisor.plan.node_groups import place_desired_nodes
+from advisor.plan.capacity.instance_ranges import find_instance_range
+from advisor.plan.nodes.node_groups import place_desired_nodes
 
 SMOKE: Final = "smoke.sh"
 

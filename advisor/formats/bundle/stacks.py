@@ -7,9 +7,9 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from advisor.formats.aws.network_stack_names import ENDPOINTS_FILE, NETWORK_STACK_FILE
-from advisor.formats.aws.writing import stack_steps
-from advisor.formats.aws.writing.stack_network import get_network_stack_name
-from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.aws.writing.network.stack_network import get_network_stack_name
+from advisor.formats.aws.writing.stacks import steps as stack_steps
+from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.bundle import protection_stacks
 from advisor.formats.bundle.addon_stack import ADDON_STACK_FILE, get_addon_stack_name
 from advisor.formats.bundle.backups import BACKUP_STACK_FILE, get_backup_stack_name

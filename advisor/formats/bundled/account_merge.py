@@ -17,7 +17,7 @@ from advisor.formats.yaml.merge import (
     compute_three_way_edits,
     get_element_identity,
 )
-from advisor.model.company import Account
+from advisor.model.sections.company import Account
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

@@ -25,7 +25,7 @@ from advisor.formats.exporting.bundle_model.routing import Routing
 from advisor.formats.exporting.result import Export
 from advisor.formats.exporting.yaml_documents import CompanionFile, build_yaml_export
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 
 WRITTEN_FOR: Final = "2.13"
 """The CAPA release that the manifests target."""

@@ -17,7 +17,7 @@ from advisor.formats.capa.draft import (
     uses_launch_template,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 
 
 def list_ami_updates(design: Design) -> Iterator[AmiUpdate]:

@@ -9,7 +9,7 @@ from typing import Any, Final
 from advisor.formats.aws.writing.iam_policies import (
     build_allow_statement,
 )
-from advisor.formats.aws.writing.karpenter import (
+from advisor.formats.aws.writing.nodes.karpenter import (
     DISCOVERY_TAG,
     build_ec2_node_class,
     build_karpenter_node_pools,
@@ -31,8 +31,8 @@ from advisor.formats.exporting.draft import (
 )
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.storage_class import build_storage_class
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
 from advisor.plan.layout import pool_zones
 from advisor.plan.provisioning import vpc_exists
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
-from advisor.formats.aws.writing.coverage_karpenter import (
+from advisor.formats.aws.writing.coverage.node_pools import (
     assess_zonal_shift,
     build_karpenter_chart_coverage,
 )

@@ -26,7 +26,7 @@ from advisor.formats.exporting.common_coverage import (
     volume_throughput_verdict,
 )
 from advisor.formats.exporting.draft import has_api_load_balancer
-from advisor.model.infrastructure import Etcd, Volume
+from advisor.model.sections.infrastructure import Etcd, Volume
 from advisor.model.vocabulary import (
     ApiDns,
     ControlPlaneTier,
@@ -37,8 +37,8 @@ from advisor.model.vocabulary import (
     VolumeType,
 )
 from advisor.plan.layout import count_stacked_control_plane_nodes
+from advisor.plan.nodes.volumes import CAPA_MIN_VOLUME_GIB
 from advisor.plan.provisioning import has_public_endpoint
-from advisor.plan.volumes import CAPA_MIN_VOLUME_GIB
 
 _KCP: Final = "KubeadmControlPlane.spec"
 KUBEADM_SPEC: Final = f"{_KCP}.kubeadmConfigSpec"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.aws.writing.coverage_karpenter import assess_root_volume
+from advisor.formats.aws.writing.coverage.node_pools import assess_root_volume
 from advisor.formats.capa.draft import (
     CapaDraft,
     NodeGroupExportKind,
@@ -23,14 +23,14 @@ from advisor.formats.coverage import (
     not_expressible,
 )
 from advisor.formats.exporting.draft import has_private_nodes, is_windows_pool
-from advisor.model.infrastructure import NodePool, Volume
+from advisor.model.sections.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import (
     ImageFamily,
     ImdsTokens,
     OperatingSystem,
     VolumeType,
 )
-from advisor.plan.volumes import CAPA_MIN_VOLUME_GIB
+from advisor.plan.nodes.volumes import CAPA_MIN_VOLUME_GIB
 
 _EKS_DEFAULT_TEMPLATE: Final = not_expressible(
     "this setting is not exported: EKS launches these nodes from its default launch template, "

@@ -31,7 +31,7 @@ from advisor.formats.exporting.common_coverage import (
     assess_subnet_layout,
 )
 from advisor.formats.exporting.draft import uses_ipv6
-from advisor.model.infrastructure import ClusterDns
+from advisor.model.sections.infrastructure import ClusterDns
 from advisor.model.vocabulary import (
     CiliumIdentity,
     Cni,

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.aws.writing.coverage_karpenter import build_karpenter_verdicts
-from advisor.formats.aws.writing.pools import get_allowed_node_labels, get_fargate_profile_name
+from advisor.formats.aws.writing.coverage.node_pools import build_karpenter_verdicts
+from advisor.formats.aws.writing.nodes.pools import (
+    get_allowed_node_labels,
+    get_fargate_profile_name,
+)
 from advisor.formats.capa.coverage_instances import build_instance_coverage
 from advisor.formats.capa.draft import (
     CapaDraft,
@@ -30,8 +33,8 @@ from advisor.formats.coverage import (
 )
 from advisor.formats.exporting import common_coverage
 from advisor.formats.exporting.draft import uses_cluster_autoscaler
-from advisor.model.infrastructure import NodePool, Taint
-from advisor.model.labels import is_valid_label_key, is_valid_label_value
+from advisor.model.sections.infrastructure import NodePool, Taint
+from advisor.model.values.labels import is_valid_label_key, is_valid_label_value
 from advisor.model.vocabulary import (
     ContainerRuntime,
     PoolKind,

@@ -8,8 +8,12 @@ from typing import Final, cast
 
 from advisor.addons.addon import Addon, Installation
 from advisor.addons.target import Distribution
-from advisor.formats.aws.writing.installation import EKS_LOOKUPS, build_eks_guard, build_eks_target
-from advisor.formats.aws.writing.karpenter import list_ami_release_lookups
+from advisor.formats.aws.writing.addons.installation import (
+    EKS_LOOKUPS,
+    build_eks_guard,
+    build_eks_target,
+)
+from advisor.formats.aws.writing.nodes.karpenter import list_ami_release_lookups
 from advisor.formats.capa import self_managed
 from advisor.formats.capa.companion_files import (
     build_companion_documents,

@@ -13,8 +13,8 @@ from advisor.formats.exporting import draft as export_draft
 from advisor.formats.exporting.draft import is_windows_pool, uses_ipv6
 from advisor.formats.exporting.versions import resolve_kubernetes_patch_version
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     Architecture,
     Cni,
@@ -22,7 +22,7 @@ from advisor.model.vocabulary import (
     KubeProxy,
     PoolKind,
 )
-from advisor.plan.cluster_cidrs import choose_capa_pod_cidr
+from advisor.plan.addresses.cluster_cidrs import choose_capa_pod_cidr
 from advisor.plan.layout import pool_zones, zones_in_use
 
 _LONGEST_NAME: Final = 63

@@ -7,7 +7,7 @@ from typing import Any, Final
 from advisor.addons.cluster import count_pod_hops_to_imds
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.pools import get_allowed_node_labels, get_valid_taints
+from advisor.formats.aws.writing.nodes.pools import get_allowed_node_labels, get_valid_taints
 from advisor.formats.capa.draft import (
     BASE_OS,
     CONTROL_PLANE_ROLE,
@@ -25,9 +25,9 @@ from advisor.formats.exporting.draft import (
     is_windows_pool,
     uses_ipv6,
 )
-from advisor.model.infrastructure import NodePool, Volume
+from advisor.model.sections.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import Architecture, ImageFamily, VolumeType
-from advisor.plan.volumes import CAPA_MIN_VOLUME_GIB
+from advisor.plan.nodes.volumes import CAPA_MIN_VOLUME_GIB
 
 ETCD_DEVICE: Final = "/dev/sdb"
 UBUNTU: Final = BASE_OS[ImageFamily.UBUNTU]

@@ -8,15 +8,15 @@ from typing import Final
 
 from advisor.formats.aws.steps.cluster import call_eks, log_in
 from advisor.formats.aws.steps.settings import list_cluster_settings, set_log_retention
-from advisor.formats.aws.writing.api_access import describe_private_endpoint
+from advisor.formats.aws.writing.addons.installation import (
+    list_unprotect_commands,
+)
 from advisor.formats.aws.writing.features import (
     TIERS,
     get_control_plane_log_retention,
 )
-from advisor.formats.aws.writing.installation import (
-    list_unprotect_commands,
-)
-from advisor.formats.aws.writing.vpc import format_endpoint_deletion
+from advisor.formats.aws.writing.network.api_access import describe_private_endpoint
+from advisor.formats.aws.writing.network.vpc import format_endpoint_deletion
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.capa import self_managed
 from advisor.formats.capa.ami_updates import list_ami_updates

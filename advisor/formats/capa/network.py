@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from advisor.addons.cluster import NODE_EXPORTER_PORT, runs_prometheus
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.karpenter import DISCOVERY_TAG
+from advisor.formats.aws.writing.nodes.karpenter import DISCOVERY_TAG
 from advisor.formats.capa.draft import (
     CapaDraft,
     NodeGroupExportKind,
@@ -22,10 +22,10 @@ from advisor.formats.capa.draft import (
 )
 from advisor.formats.exporting.draft import drop_none_values, has_private_nodes, uses_ipv6
 from advisor.formats.exporting.private_api import list_private_api_cidrs
-from advisor.model.api_clients import get_api_client_field
 from advisor.model.design import Design
-from advisor.model.infrastructure import WITHOUT_NAT
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.api_clients import get_api_client_field
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import WITHOUT_NAT
 from advisor.model.vocabulary import Cni, Encryption, SubnetRole
 from advisor.plan.layout import PlannedSubnet, deduplicate, subnets, zones_in_use
 from advisor.plan.provisioning import vpc_exists

@@ -50,8 +50,8 @@ from advisor.formats.reader_context import (
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.merge import DocumentEdit, apply_edits
 from advisor.formats.yaml.splice import NotMergedError
-from advisor.model.document import emit_yaml
-from advisor.model.infrastructure import NodePool
+from advisor.model.documents.document import emit_yaml
+from advisor.model.sections.infrastructure import NodePool
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

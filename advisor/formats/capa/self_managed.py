@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import Any, Final
 
-from advisor.formats.aws.writing.pools import get_valid_taints
+from advisor.formats.aws.writing.nodes.pools import get_valid_taints
 from advisor.formats.capa import network
 from advisor.formats.capa.draft import (
     CLUSTER,
@@ -22,7 +22,7 @@ from advisor.formats.capa.draft import (
 )
 from advisor.formats.capa.instances import build_control_plane_instance_spec, build_kubelet_flags
 from advisor.formats.exporting.draft import drop_none_values, has_api_load_balancer, uses_ipv6
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import ApiDns, ApiLoadBalancer, Authorization, KubeProxy, Scheme
 from advisor.plan.layout import count_stacked_control_plane_nodes
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, Final
 
-from advisor.formats.aws.writing.pools import get_allowed_node_labels, get_valid_taints
+from advisor.formats.aws.writing.nodes.pools import get_allowed_node_labels, get_valid_taints
 from advisor.formats.capa import self_managed
 from advisor.formats.capa.draft import (
     BOOTSTRAP,
@@ -46,9 +46,9 @@ from advisor.formats.exporting.draft import (
     to_exported_group,
     uses_cluster_autoscaler,
 )
-from advisor.model.infrastructure import NodePool
-from advisor.plan.node_groups import NodeGroup, expand_pool
-from advisor.plan.volumes import CAPA_MIN_VOLUME_GIB
+from advisor.model.sections.infrastructure import NodePool
+from advisor.plan.nodes.node_groups import NodeGroup, expand_pool
+from advisor.plan.nodes.volumes import CAPA_MIN_VOLUME_GIB
 
 # Split node groups by AZ and capacity type in the same way as the resource plan.
 

@@ -6,12 +6,16 @@ from typing import Any
 
 from advisor.formats.account_keys import ACCOUNT_ID_KEY
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, EKS_CLUSTER, LAUNCH_TEMPLATE
-from advisor.formats.aws.writing.account import LAUNCHED_TYPES, TAG_MAPPINGS, TYPES_WITH_TAG_LIST
+from advisor.formats.aws.writing.stacks.account import (
+    LAUNCHED_TYPES,
+    TAG_MAPPINGS,
+    TYPES_WITH_TAG_LIST,
+)
 from advisor.formats.editing.account_edits import set_or_remove, to_id_entry, update_mapping
 from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.splice import NotMergedError
-from advisor.model.company import Account
+from advisor.model.sections.company import Account
 
 
 def edit_account(template: Tree, old: Account, new: Account) -> None:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from advisor.formats.aws.writing.stack_steps import BUCKET, list_override_flags
-from advisor.formats.aws.writing.stack_template import (
+from advisor.formats.aws.writing.stacks.steps import BUCKET, list_override_flags
+from advisor.formats.aws.writing.stacks.template import (
     CloudFormationTemplate,
     describe_template_bucket,
     to_stack_name,

@@ -37,10 +37,10 @@ from advisor.formats.yaml.merge import (
 )
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model.design import Design
-from advisor.model.document import emit_yaml
-from advisor.model.ingress_traffic import copy_ingress_defaults
+from advisor.model.documents.document import emit_yaml
+from advisor.model.queries.ingress_traffic import copy_ingress_defaults
 from advisor.model.vocabulary import Architecture, ControlPlaneTier
-from advisor.plan.pod_subnets import list_new_pod_subnets
+from advisor.plan.network.pod_subnets import list_new_pod_subnets
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from advisor.formats.yaml.documents import Tree
-from advisor.model.company import Account
+from advisor.model.sections.company import Account
 
 
 def update_mapping(section: Tree, key: str, old: dict[str, str], new: dict[str, str]) -> None:

@@ -16,10 +16,10 @@ from typing import Any, Final
 from advisor.formats.import_result import ValueOrigin
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import ImageFamily, PoolKind
 from advisor.plan import layout
-from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.plan.network.pod_subnets import list_pod_subnets
 
 
 class Release(IntEnum):

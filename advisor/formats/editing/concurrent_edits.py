@@ -19,10 +19,10 @@ from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model import paths
-from advisor.model.assumed_fields import remove_answered_fields
 from advisor.model.design import Design
-from advisor.model.folder_design import NOT_DEPLOYED
-from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
+from advisor.model.documents.folder_design import NOT_DEPLOYED
+from advisor.model.imported.assumed_fields import remove_answered_fields
+from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 
 _NOT_IN_FILES: Final = frozenset({"schema_version", "origin", *NOT_DEPLOYED})
 """These describe a cluster, and no tool has a setting for them."""

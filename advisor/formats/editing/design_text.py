@@ -12,7 +12,7 @@ from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation, Tree, compute_three_way_edits
 from advisor.formats.yaml.splice import apply_edits_to_text, compose_documents, require_child_nodes
 from advisor.model.design import Design
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.model.parse import parse_yaml
 
 _NAME: Final = "the design"

@@ -16,11 +16,11 @@ from pydantic import ValidationError
 from advisor.formats.editing.changed_readings import CHANGED_READINGS, Difference, detect_release
 from advisor.formats.import_result import ImportResult
 from advisor.formats.yaml.splice import NotMergedError
-from advisor.model.assumed_fields import is_assumed, remove_answered_fields
-from advisor.model.baseline import read_baseline, record_baseline
 from advisor.model.design import Design
+from advisor.model.documents.baseline import read_baseline, record_baseline
 from advisor.model.gaps import GapKind
-from advisor.model.ingress_traffic import copy_ingress_defaults
+from advisor.model.imported.assumed_fields import is_assumed, remove_answered_fields
+from advisor.model.queries.ingress_traffic import copy_ingress_defaults
 from advisor.model.text import printable
 
 ABSENT: Final = object()

@@ -7,8 +7,8 @@ from typing import Any
 from advisor.formats.aws.writing.access_entries import AccessEntry, list_access_entries
 from advisor.formats.exporting.draft import ExportDraft, drop_none_values
 from advisor.formats.exporting.user_access import OIDC_COMMENT, get_oidc_login
-from advisor.model.company import OIDC_PREFIX
 from advisor.model.design import Design
+from advisor.model.sections.company import OIDC_PREFIX
 
 
 def build_access_entries(design: Design) -> list[dict[str, Any]]:

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from advisor.formats.account_keys import ACCOUNT_ID_COMMENT, ACCOUNT_ID_KEY
-from advisor.formats.aws.writing.installation import resolve_eks_installation
+from advisor.formats.aws.writing.addons.installation import resolve_eks_installation
 from advisor.formats.coverage import CoverageTable, approximated, expressed
 from advisor.formats.eksctl.capabilities import needs_oidc_provider
 from advisor.formats.eksctl.permissions import build_pod_identity_permissions
@@ -19,7 +19,7 @@ from advisor.formats.exporting.account_coverage import account_coverage
 from advisor.formats.exporting.comments import split_value_and_comment
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
 
 
 def add_account_settings(config: dict[str, Any], draft: ExportDraft) -> dict[str, Any]:

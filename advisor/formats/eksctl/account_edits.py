@@ -8,7 +8,7 @@ from advisor.formats.account_keys import ACCOUNT_ID_KEY
 from advisor.formats.editing.account_edits import set_or_remove, to_id_entry, update_mapping
 from advisor.formats.reader_context import get_nested, get_nested_list
 from advisor.formats.yaml.documents import Tree
-from advisor.model.company import Account
+from advisor.model.sections.company import Account
 
 
 def edit_account(config: Tree, old: Account, new: Account) -> None:

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from advisor.formats.aws.writing.addon_selection import list_optional_addons
-from advisor.formats.aws.writing.addons import (
+from advisor.formats.aws.writing.addons.configuration import (
     build_coredns_values,
     build_kube_proxy_values,
     build_vpc_cni_values,
 )
-from advisor.formats.aws.writing.installation import configure_eks_addon, list_native_addons
+from advisor.formats.aws.writing.addons.installation import configure_eks_addon, list_native_addons
+from advisor.formats.aws.writing.addons.selection import list_optional_addons
+from advisor.formats.aws.writing.network.stack_network import name_pod_subnets
 from advisor.formats.aws.writing.pod_networking import add_eni_configs
-from advisor.formats.aws.writing.stack_network import name_pod_subnets
 from advisor.formats.eksctl.capabilities import get_node_group_form
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.network_stack import (
@@ -21,8 +21,8 @@ from advisor.formats.eksctl.network_stack import (
 from advisor.formats.eksctl.permissions import build_addon_iam
 from advisor.formats.exporting.comments import CommentedValue
 from advisor.formats.exporting.draft import uses_ipv6
-from advisor.model.document import emit_yaml
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.documents.document import emit_yaml
+from advisor.model.queries.node_platforms import uses_auto_mode
 
 _AGENT: Final = "eks-pod-identity-agent"
 

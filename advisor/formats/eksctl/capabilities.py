@@ -9,9 +9,9 @@ from advisor.formats.aws.writing.features import (
 )
 from advisor.formats.exporting.draft import has_private_nodes, uses_ipv6
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_karpenter
-from advisor.plan.eksctl_network import is_fully_private
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
+from advisor.plan.network.eksctl_network import is_fully_private
 
 
 def get_node_group_form(pool: NodePool, design: Design) -> ComputeForm:

@@ -11,15 +11,15 @@ from advisor.formats.aws.network_record import (
     RECORD_KEY,
     build_network_record,
 )
-from advisor.formats.aws.writing.auto_mode import list_built_in_node_pools
+from advisor.formats.aws.writing.addons.installation import list_native_addons
 from advisor.formats.aws.writing.features import (
     TIERS,
     get_control_plane_log_retention,
     get_kubernetes_minor,
     get_secrets_key_arn,
 )
-from advisor.formats.aws.writing.installation import list_native_addons
-from advisor.formats.aws.writing.pools import reject_windows_on_arm
+from advisor.formats.aws.writing.nodes.auto_mode import list_built_in_node_pools
+from advisor.formats.aws.writing.nodes.pools import reject_windows_on_arm
 from advisor.formats.eksctl import network
 from advisor.formats.eksctl.access import build_access_entries, build_identity_providers
 from advisor.formats.eksctl.account import add_account_settings
@@ -40,8 +40,8 @@ from advisor.formats.exporting.draft import (
     uses_load_balancer_controller,
 )
 from advisor.model.design import Design
-from advisor.model.document import emit_yaml
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.documents.document import emit_yaml
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import (
     EksAuthMode,
     ServiceDns,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.aws.network_stack_names import NETWORK_STACK_FILE
-from advisor.formats.aws.writing.coverage import build_pod_network_coverage
-from advisor.formats.aws.writing.coverage_pod_subnets import build_pod_subnet_coverage
+from advisor.formats.aws.writing.coverage.pod_subnets import build_pod_subnet_coverage
+from advisor.formats.aws.writing.coverage.shared_fields import build_pod_network_coverage
 from advisor.formats.aws.writing.features import allows_hybrid_nodes
 from advisor.formats.coverage import (
     INFORMS,
@@ -28,14 +28,14 @@ from advisor.formats.eksctl.extra_endpoints import (
 from advisor.formats.eksctl.network import get_exported_nat_mode
 from advisor.formats.exporting.common_coverage import api_client_coverage, assess_subnet_layout
 from advisor.formats.exporting.draft import has_private_nodes, uses_ipv6
-from advisor.model.infrastructure import Subnet
+from advisor.model.sections.infrastructure import Subnet
 from advisor.model.vocabulary import NatMode, SubnetRole, Tool
-from advisor.plan.eksctl_network import (
+from advisor.plan.layout import zones_in_use
+from advisor.plan.network.eksctl_network import (
     has_vpc_in_network_stack,
     is_fully_private,
     list_required_endpoints,
 )
-from advisor.plan.layout import zones_in_use
 from advisor.plan.provisioning import (
     get_effective_nat_mode,
     nat_zones,

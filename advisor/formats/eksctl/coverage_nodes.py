@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final
 
-from advisor.formats.aws.writing.auto_mode import is_built_in
-from advisor.formats.aws.writing.coverage_karpenter import (
-    assess_disruption_budget,
-    assess_root_volume,
-)
-from advisor.formats.aws.writing.coverage_nodes import (
+from advisor.formats.aws.writing.coverage.node_groups import (
     ExportedLabels,
     NodeGroupCoverageTerms,
     assess_capped_volume_setting,
     build_eks_node_group_coverage,
 )
+from advisor.formats.aws.writing.coverage.node_pools import (
+    assess_disruption_budget,
+    assess_root_volume,
+)
 from advisor.formats.aws.writing.features import ComputeForm
-from advisor.formats.aws.writing.pools import get_allowed_node_labels
+from advisor.formats.aws.writing.nodes.auto_mode import is_built_in
+from advisor.formats.aws.writing.nodes.pools import get_allowed_node_labels
 from advisor.formats.coverage import (
     INFORMS,
     CoverageTable,
@@ -34,8 +34,8 @@ from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.node_groups import suspends_az_rebalance
 from advisor.formats.exporting.draft import spans_zones
 from advisor.formats.exporting.instance_store import assess_instance_store
-from advisor.model.infrastructure import NodePool, Volume
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.sections.infrastructure import NodePool, Volume
 
 
 def get_node_group_export_path(pool: NodePool, draft: EksctlExportContext) -> str:

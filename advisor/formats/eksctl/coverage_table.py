@@ -4,23 +4,26 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from advisor.formats.aws.writing import coverage
 from advisor.formats.aws.writing.access_entries import build_access_coverage
-from advisor.formats.aws.writing.cluster_subnets import SUBNET_ZONES, assess_subnet_zones
-from advisor.formats.aws.writing.coverage import assess_karpenter_host, assess_user_authentication
-from advisor.formats.aws.writing.coverage import (
-    build_load_balancing_coverage as load_balancing_table,
-)
-from advisor.formats.aws.writing.coverage_karpenter import (
+from advisor.formats.aws.writing.coverage import shared_fields as coverage
+from advisor.formats.aws.writing.coverage.node_pools import (
     assess_zonal_shift,
     build_karpenter_chart_coverage,
+)
+from advisor.formats.aws.writing.coverage.shared_fields import (
+    assess_karpenter_host,
+    assess_user_authentication,
+)
+from advisor.formats.aws.writing.coverage.shared_fields import (
+    build_load_balancing_coverage as load_balancing_table,
 )
 from advisor.formats.aws.writing.features import (
     get_control_plane_log_retention,
     get_kubernetes_minor,
     get_secrets_key_arn,
 )
-from advisor.formats.aws.writing.karpenter import choose_karpenter_version
+from advisor.formats.aws.writing.network.cluster_subnets import SUBNET_ZONES, assess_subnet_zones
+from advisor.formats.aws.writing.nodes.karpenter import choose_karpenter_version
 from advisor.formats.coverage import (
     INFORMS,
     CoverageTable,
@@ -48,9 +51,9 @@ from advisor.formats.exporting.common_coverage import (
     multi_region_coverage,
 )
 from advisor.formats.exporting.storage_class import storage_class_coverage
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import (
     ControlPlaneTier,
     NodeAutoscaler,
@@ -58,7 +61,11 @@ from advisor.model.vocabulary import (
     PrivatePath,
     Tool,
 )
-from advisor.plan.eksctl_network import has_vpc_in_network_stack, is_fully_private, is_vpc_provided
+from advisor.plan.network.eksctl_network import (
+    has_vpc_in_network_stack,
+    is_fully_private,
+    is_vpc_provided,
+)
 from advisor.plan.provisioning import has_public_endpoint, vpc_exists
 
 

@@ -6,7 +6,7 @@ from typing import Final
 
 from advisor.formats.eksctl.network import list_existing_subnets
 from advisor.model.design import Design
-from advisor.plan.eksctl_network import (
+from advisor.plan.network.eksctl_network import (
     OPTIONAL_ENDPOINTS,
     REQUIRED_ENDPOINTS,
     has_vpc_in_network_stack,

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from advisor.formats.aws.writing.account import add_to_resources
-from advisor.formats.aws.writing.auto_mode import build_auto_mode_manifests
 from advisor.formats.aws.writing.features import (
     ComputeForm,
     get_kubernetes_minor,
     list_node_group_pools,
 )
-from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.aws.writing.nodes.auto_mode import build_auto_mode_manifests
+from advisor.formats.aws.writing.stacks.account import add_to_resources
+from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.eksctl.account import add_account_settings
 from advisor.formats.eksctl.addons import build_core_addons
 from advisor.formats.eksctl.capabilities import list_pools_exported_as
@@ -25,10 +25,10 @@ from advisor.formats.exporting.comments import CommentedValue, Documents
 from advisor.formats.exporting.draft import drop_none_values
 from advisor.formats.exporting.storage_class import build_storage_class
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
-from advisor.plan.eks_subnets import list_node_only_zones
-from advisor.plan.eksctl_network import is_fully_private
-from advisor.plan.pod_subnets import list_vpc_cidrs
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.plan.network.eks_subnets import list_node_only_zones
+from advisor.plan.network.eksctl_network import is_fully_private
+from advisor.plan.network.pod_subnets import list_vpc_cidrs
 
 
 def build_extra_files(draft: EksctlExportContext) -> dict[str, Documents]:

@@ -31,10 +31,10 @@ from advisor.formats.exporting.bundle_model.secrets_key import needs_prepared_ke
 from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.steps.calls import expand_variable
 from advisor.formats.steps.lines import Command
-from advisor.model.arns import parse_iam_arn
 from advisor.model.design import Design, is_imported
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
-from advisor.plan.eksctl_network import is_fully_private
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.values.arns import parse_iam_arn
+from advisor.plan.network.eksctl_network import is_fully_private
 from advisor.plan.provisioning import has_public_endpoint
 
 _FIND_HOST: Final = "cidr=${CREATOR_CIDR:-$(curl -fsS https://checkip.amazonaws.com)/32}"

@@ -11,19 +11,19 @@ from advisor.addons.capacity import TOLERATED_BY_KARPENTER, list_pools_blocking_
 from advisor.addons.resolution import get_role_placeholder
 from advisor.addons.target import Distribution
 from advisor.formats.aws.writing.access_entries import describe_listed_roles, format_policy_arn
-from advisor.formats.aws.writing.api_access import describe_disconnection
-from advisor.formats.aws.writing.auto_mode_tags import has_auto_mode_tags
-from advisor.formats.aws.writing.features import has_pod_iam_roles, list_node_group_pools
-from advisor.formats.aws.writing.in_cluster import order_companion_files
-from advisor.formats.aws.writing.installation import (
+from advisor.formats.aws.writing.addons.in_cluster import order_companion_files
+from advisor.formats.aws.writing.addons.installation import (
     EKS_LOOKUPS,
     build_eks_guard,
     build_eks_target,
     list_unprotect_commands,
 )
-from advisor.formats.aws.writing.node_class import BUILT_IN_ROLE_LOOKUP, NODE_CLASS_ROLE_ID
-from advisor.formats.aws.writing.stack_template import list_stack_deletion_commands, to_stack_name
-from advisor.formats.aws.writing.vpc import format_endpoint_deletion
+from advisor.formats.aws.writing.features import has_pod_iam_roles, list_node_group_pools
+from advisor.formats.aws.writing.network.api_access import describe_disconnection
+from advisor.formats.aws.writing.network.vpc import format_endpoint_deletion
+from advisor.formats.aws.writing.nodes.auto_mode_tags import has_auto_mode_tags
+from advisor.formats.aws.writing.nodes.node_class import BUILT_IN_ROLE_LOOKUP, NODE_CLASS_ROLE_ID
+from advisor.formats.aws.writing.stacks.template import list_stack_deletion_commands, to_stack_name
 from advisor.formats.bundle.addon_stack import ADDON_STACK_FILE
 from advisor.formats.bundle.ami_updates import AmiUpdate, list_eks_updates
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
@@ -61,12 +61,12 @@ from advisor.formats.exporting.bundle_model.secrets_key import needs_prepared_ke
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.lines import Command
-from advisor.model.company import CLUSTER_ADMIN_POLICY
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.company import CLUSTER_ADMIN_POLICY
 from advisor.model.vocabulary import NODE_POOL_KINDS, EksAuthMode, Interruption
-from advisor.plan.eksctl_network import needs_network_stack
-from advisor.plan.pod_subnets import uses_pod_node_class
+from advisor.plan.network.eksctl_network import needs_network_stack
+from advisor.plan.network.pod_subnets import uses_pod_node_class
 
 _FORCE_DELETION: Final = (
     "If the creation failed and left no API that you can reach, add --force to eksctl delete "

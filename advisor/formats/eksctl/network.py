@@ -12,29 +12,29 @@ from advisor.formats.aws.network_stack_names import (
     RENDER_SCRIPT,
     VPC_CIDR_PLACEHOLDER,
 )
-from advisor.formats.aws.writing.api_access import list_api_clients
-from advisor.formats.aws.writing.cluster_subnets import limit_cluster_zones
 from advisor.formats.aws.writing.features import allows_hybrid_nodes
+from advisor.formats.aws.writing.network.api_access import list_api_clients
+from advisor.formats.aws.writing.network.cluster_subnets import limit_cluster_zones
+from advisor.formats.aws.writing.network.stack_network import name_subnets
 from advisor.formats.aws.writing.pod_networking import validate_pod_subnets
-from advisor.formats.aws.writing.stack_network import name_subnets
 from advisor.formats.eksctl.capabilities import uses_private_subnets
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.network_stack import (
     format_output_placeholder,
 )
 from advisor.formats.exporting.draft import drop_none_values, has_private_nodes, uses_ipv6
-from advisor.model.api_clients import get_api_client_field
 from advisor.model.design import Design
-from advisor.model.infrastructure import Subnet
+from advisor.model.queries.api_clients import get_api_client_field
+from advisor.model.sections.infrastructure import Subnet
 from advisor.model.vocabulary import NatMode, SubnetRole
-from advisor.plan.eksctl_network import (
+from advisor.plan.layout import pool_zones, zones_in_use
+from advisor.plan.network.eksctl_network import (
     OPTIONAL_ENDPOINTS,
     has_vpc_in_network_stack,
     is_fully_private,
     is_vpc_provided,
     needs_network_stack,
 )
-from advisor.plan.layout import pool_zones, zones_in_use
 from advisor.plan.provisioning import (
     has_public_endpoint,
     keeps_nat_beside_public_nodes,

@@ -13,17 +13,17 @@ from advisor.formats.aws.network_stack_names import (
     RENDER_SCRIPT,
     VPC_CIDR_OUTPUT,
 )
-from advisor.formats.aws.writing.intrinsics import ref
-from advisor.formats.aws.writing.network_step import (
+from advisor.formats.aws.writing.network.network_step import (
     build_additions_step,
     build_stack_step,
 )
-from advisor.formats.aws.writing.stack_network import (
+from advisor.formats.aws.writing.network.stack_network import (
     build_network,
     get_network_stack_name,
     name_pod_subnets,
 )
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate
+from advisor.formats.aws.writing.stacks.intrinsics import ref
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate
 from advisor.formats.exporting.bundle_model.description import NetworkStep
 from advisor.formats.exporting.draft import ExportDraft, has_private_nodes
 from advisor.formats.exporting.result import ExportFile
@@ -31,7 +31,7 @@ from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import NatMode, Tool
-from advisor.plan.eksctl_network import needs_network_stack
+from advisor.plan.network.eksctl_network import needs_network_stack
 from advisor.plan.provisioning import get_effective_nat_mode, list_vpc_endpoints, with_provisioner
 
 OUTPUT_PATTERN: Final = "[$][{](Vpc|[A-Z][a-z]+Subnet)[A-Za-z0-9]+[}]"

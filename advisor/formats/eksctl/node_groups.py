@@ -11,8 +11,8 @@ from advisor.formats.aws.writing.features import (
     has_node_auto_repair,
     list_node_group_pools,
 )
-from advisor.formats.aws.writing.pools import get_allowed_node_labels, get_valid_taints
-from advisor.formats.aws.writing.user_data import build_instance_options, render_node_config
+from advisor.formats.aws.writing.nodes.pools import get_allowed_node_labels, get_valid_taints
+from advisor.formats.aws.writing.nodes.user_data import build_instance_options, render_node_config
 from advisor.formats.eksctl.capabilities import get_node_group_form, uses_private_subnets
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.permissions import build_node_group_iam
@@ -26,7 +26,7 @@ from advisor.formats.exporting.draft import (
     split_pool_into_groups,
     uses_cluster_autoscaler,
 )
-from advisor.model.infrastructure import NodePool, Volume
+from advisor.model.sections.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import (
     ImageFamily,
     ImdsTokens,

@@ -5,28 +5,31 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
-from advisor.formats.aws.writing.fargate import list_addon_profiles
+from advisor.formats.aws.writing.addons.fargate import list_addon_profiles
 from advisor.formats.aws.writing.features import ComputeForm
-from advisor.formats.aws.writing.karpenter import (
+from advisor.formats.aws.writing.nodes.karpenter import (
     DISCOVERY_TAG,
     build_ec2_node_class,
     build_karpenter_node_pools,
     build_subnet_selector_terms,
     choose_karpenter_version,
 )
-from advisor.formats.aws.writing.pools import get_allowed_node_labels, get_fargate_profile_name
+from advisor.formats.aws.writing.nodes.pools import (
+    get_allowed_node_labels,
+    get_fargate_profile_name,
+)
 from advisor.formats.eksctl.capabilities import list_pools_exported_as
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.network import list_existing_subnets
 from advisor.formats.exporting.draft import drop_none_values, has_private_nodes
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     Interruption,
 )
-from advisor.plan.eksctl_network import has_vpc_in_network_stack
 from advisor.plan.layout import pool_zones
+from advisor.plan.network.eksctl_network import has_vpc_in_network_stack
 from advisor.plan.provisioning import vpc_exists
 
 

@@ -15,8 +15,8 @@ from advisor.formats.reader_context import get_nested, slugify_name
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.merge import DocumentEdit, apply_edits, compute_three_way_edits
 from advisor.formats.yaml.splice import NotMergedError
-from advisor.plan.eksctl_network import needs_network_stack
-from advisor.plan.pod_subnets import list_new_pod_subnets
+from advisor.plan.network.eksctl_network import needs_network_stack
+from advisor.plan.network.pod_subnets import list_new_pod_subnets
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

@@ -14,14 +14,14 @@ from advisor.addons.addon import Addon
 from advisor.addons.resolution import get_role_placeholder
 from advisor.addons.target import Credentials
 from advisor.formats.aws.partitions import get_aws_partition
-from advisor.formats.aws.writing.addon_statements import build_addon_statements
+from advisor.formats.aws.writing.addons.installation import resolve_eks_installation
+from advisor.formats.aws.writing.addons.statements import build_addon_statements
 from advisor.formats.aws.writing.features import list_node_group_pools
 from advisor.formats.aws.writing.iam_policies import (
     build_ipv6_cni_policy,
     build_policy_document,
 )
-from advisor.formats.aws.writing.installation import resolve_eks_installation
-from advisor.formats.aws.writing.intrinsics import build_cfn_resource, sub
+from advisor.formats.aws.writing.stacks.intrinsics import build_cfn_resource, sub
 from advisor.formats.eksctl.capabilities import needs_oidc_provider
 from advisor.formats.exporting.draft import ExportDraft, drop_none_values, uses_ipv6
 from advisor.model.design import Design

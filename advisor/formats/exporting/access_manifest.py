@@ -12,8 +12,8 @@ from typing import Final
 
 from advisor.addons.addon import Manifest
 from advisor.formats.exporting.user_access import get_oidc_login
-from advisor.model.company import RoleAccess
 from advisor.model.design import Design
+from advisor.model.sections.company import RoleAccess
 from advisor.model.vocabulary import Permissions
 
 _RBAC: Final = "rbac.authorization.k8s.io"

@@ -10,7 +10,7 @@ from typing import Final
 
 from advisor.formats.exporting.history import History
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 
 _KIND, _NAME = "Auto Mode", "cluster"
 _ENABLING: Final = (

@@ -12,7 +12,7 @@ from itertools import groupby
 from textwrap import wrap
 from typing import Any
 
-from advisor.model.document import emit_yaml
+from advisor.model.documents.document import emit_yaml
 from advisor.model.text import format_yaml_scalar, printable
 
 Documents = Sequence[Mapping[str, Any]]

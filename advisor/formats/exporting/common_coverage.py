@@ -23,9 +23,9 @@ from advisor.formats.exporting.instance_store import assess_instance_store
 from advisor.formats.exporting.mesh_coverage import assess_istio_setting, assess_mesh
 from advisor.formats.exporting.user_access import build_manual_access_coverage
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool, Volume
-from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
-from advisor.model.protections import list_encrypted_log_groups
+from advisor.model.queries.protections import list_encrypted_log_groups
+from advisor.model.sections.infrastructure import NodePool, Volume
+from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.vocabulary import (
     ConsolidationPolicy,
     NodeAutoscaler,
@@ -38,8 +38,8 @@ from advisor.model.vocabulary import (
     VolumeType,
     WafMode,
 )
-from advisor.plan.instance_ranges import uses_instance_categories
-from advisor.plan.node_groups import follows_pods, has_placeholder_pods, launches_for_pods
+from advisor.plan.capacity.instance_ranges import uses_instance_categories
+from advisor.plan.nodes.node_groups import follows_pods, has_placeholder_pods, launches_for_pods
 from advisor.plan.provisioning import vpc_exists
 from advisor.plan.resources import HOURS_PER_WEEK
 

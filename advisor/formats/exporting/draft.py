@@ -10,7 +10,7 @@ from typing import Any, Final
 from advisor.catalog import Catalog
 from advisor.formats.exporting.comments import CommentedValue
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     ApiDns,
     ApiLoadBalancer,
@@ -25,7 +25,7 @@ from advisor.model.vocabulary import (
 )
 from advisor.plan.facts import choose_max_pods
 from advisor.plan.layout import count_per_zone, pool_zones
-from advisor.plan.node_groups import NodeGroup, expand_pool
+from advisor.plan.nodes.node_groups import NodeGroup, expand_pool
 
 _POOL = re.compile(r"^nodes\.pools\[(\d+)\]")
 

@@ -18,10 +18,10 @@ from advisor.formats.input_files import DESIGN_FILE
 from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.summary import ListedStep
-from advisor.model.document import write_design
-from advisor.model.folder_design import convert_to_folder_design
+from advisor.model.documents.document import write_design
+from advisor.model.documents.folder_design import convert_to_folder_design
 from advisor.model.markdown import escape_literal, format_code_block, format_markdown_rows
-from advisor.plan.address_table import NUMBER_COLUMNS, RANGE_HEADINGS, SUBNET_HEADINGS, TITLE
+from advisor.plan.addresses.table import NUMBER_COLUMNS, RANGE_HEADINGS, SUBNET_HEADINGS, TITLE
 
 README: Final = "README.md"
 COVERAGE: Final = "COVERAGE.md"

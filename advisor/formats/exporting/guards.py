@@ -19,7 +19,7 @@ from advisor.formats.exporting.local_volumes import (
 from advisor.formats.exporting.node_pools import KARPENTER_NODE_CLASS, NODE_POOL
 from advisor.formats.steps.step import Consent, Notice, Phase, Procedure, Prose, Step
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import PoolKind
 
 _NEW_AMI: Final = "A new AMI can replace self-managed nodes, which erases their local volumes."

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.coverage import INFORMS, Verdict, expressed, not_expressible
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import InstanceStore
 
 _MOUNT_PATH: Final = "/mnt/k8s-disks"

@@ -7,8 +7,8 @@ from typing import Final
 
 from advisor.formats.exporting.draft import uses_cluster_autoscaler
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.sections.infrastructure import NodePool
 from advisor.plan.layout import pool_zones
 
 KEEPS_LIVE_COUNTS: Final = (

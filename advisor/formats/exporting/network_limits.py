@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.model.design import Design
-from advisor.model.ingress_traffic import uses_gateway_routes
+from advisor.model.queries.ingress_traffic import uses_gateway_routes
 from advisor.model.vocabulary import Cni, LoadBalancerKind
 
 _OVERLAYS: Final = (Cni.CALICO, Cni.CILIUM)

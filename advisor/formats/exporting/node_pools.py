@@ -11,7 +11,7 @@ from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.library import BASICS, Library
 from advisor.formats.steps.step import Once, Resource, Step
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.vocabulary import PoolKind
 
 NODE_POOL: Final = "NodePool"

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
+from advisor.changes.update_behavior import classify_field
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.step import Once
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
 from advisor.model.paths import get_plain
+from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.vocabulary import PoolKind
-from advisor.plan.pod_subnets import list_pod_subnets
-from advisor.plan.reserved_enis import uses_eni_configs
-from advisor.update_behavior import classify_field
+from advisor.plan.addresses.reserved_enis import uses_eni_configs
+from advisor.plan.network.pod_subnets import list_pod_subnets
 
 if TYPE_CHECKING:
     from advisor.changes.transition import Transition

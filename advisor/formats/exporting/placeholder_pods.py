@@ -9,12 +9,12 @@ from advisor.addons.capacity import list_blocking_taints
 from advisor.addons.target import PlaceholderPods
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
+from advisor.plan.capacity.node_templates import list_full_size_types
+from advisor.plan.karpenter.node_pools import apply_launched_counts
+from advisor.plan.karpenter.spare_capacity import SpareCapacity, plan_spare_capacity
 from advisor.plan.layout import deduplicate, pool_zones
-from advisor.plan.node_groups import has_placeholder_pods
-from advisor.plan.node_pools import apply_launched_counts
-from advisor.plan.node_templates import list_full_size_types
-from advisor.plan.spare_capacity import SpareCapacity, plan_spare_capacity
+from advisor.plan.nodes.node_groups import has_placeholder_pods
 
 
 def exports_placeholder_pods(pool: NodePool, design: Design) -> bool:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from advisor.model.api_clients import list_api_client_cidrs
 from advisor.model.design import Design
+from advisor.model.queries.api_clients import list_api_client_cidrs
 from advisor.model.vocabulary import ApiLoadBalancer, NodeSubnets, PrivatePath, Scheme
 from advisor.plan.provisioning import has_public_endpoint
 

@@ -14,8 +14,8 @@ from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.formats.steps.step import Phase, Procedure
 from advisor.formats.steps.summary import list_notice_texts, list_numbered_steps, summarize_steps
-from advisor.model.assumed_fields import is_stand_in, mark_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_stand_in, mark_assumed
 
 NEW_CLUSTER_HEADING: Final = Heading("New cluster needed")
 CREATE_HEADING: Final = Heading("Create the cluster")

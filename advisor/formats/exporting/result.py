@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from advisor.formats.coverage import Coverage
     from advisor.formats.exporting.change_plan import ChangePlanner, FolderPlan
     from advisor.model.design import Design
-    from advisor.plan.address_table import AddressTable
+    from advisor.plan.addresses.table import AddressTable
 
 CREATE_COMMAND: Final = Command("./apply.sh --create")
 

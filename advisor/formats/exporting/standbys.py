@@ -11,7 +11,7 @@ from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.library import Library
 from advisor.formats.steps.scripts import LIFECYCLE
 from advisor.formats.steps.step import Once, Phase, Step
-from advisor.plan.replication import list_additional_cluster_regions
+from advisor.plan.traffic.replication import list_additional_cluster_regions
 
 REGIONS_FOLDER: Final = "regions/"
 STANDBY: Final = "standby"

@@ -15,8 +15,8 @@ from advisor.formats.coverage import (
     partly_manual,
 )
 from advisor.formats.steps.step import compute_digest
-from advisor.model.company import OIDC_PREFIX, Oidc, RoleAccess
 from advisor.model.design import Design
+from advisor.model.sections.company import OIDC_PREFIX, Oidc, RoleAccess
 from advisor.model.vocabulary import UserAuthentication
 
 OIDC_COMMENT: Final = "Users log in with OIDC. The prefixes keep them apart from built-in names."

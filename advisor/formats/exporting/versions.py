@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from advisor.catalog import Catalog
 from advisor.errors import ExportError
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.vocabulary import Tool
 from advisor.versions import minor_version, parse_major_minor
 

@@ -11,10 +11,10 @@ from typing import Final, NamedTuple
 
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import DesignRecorder, DocumentView
-from advisor.model.arns import require_policy_arn
 from advisor.model.base import ACCOUNT_ID_PATTERN
-from advisor.model.tags import MOST_OMITTED_TAGS, require_valid_tags
 from advisor.model.text import printable
+from advisor.model.values.arns import require_policy_arn
+from advisor.model.values.tags import MOST_OMITTED_TAGS, require_valid_tags
 
 _BOOKKEEPING: Final = (
     "aws:", "alpha.eksctl.io/", "eksctl.cluster.k8s.io/", "eksctl.io/", "k8s-advisor/",

@@ -14,9 +14,9 @@ from pydantic import ValidationError
 from pydantic_core import to_jsonable_python
 
 from advisor.formats.import_result import DECLARED, ImportedField, ValueOrigin
-from advisor.model.assumed_fields import remove_answered_fields
-from advisor.model.ingress_defaults import NEW_INGRESS_DEFAULTS
-from advisor.model.unread_declarations import list_unread_declarations
+from advisor.model.imported.assumed_fields import remove_answered_fields
+from advisor.model.imported.unread_declarations import list_unread_declarations
+from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.vocabulary import (
     ApiLoadBalancer,
     IpFamily,
@@ -30,7 +30,7 @@ from advisor.plan.provisioning import is_isolated_vpc
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
-    from advisor.model.unread_declarations import list_unread_declarations
+    from advisor.model.imported.unread_declarations import list_unread_declarations
 from advisor.model.design import Design
 from advisor.model.design_gaps import get_placeholder
 

@@ -7,9 +7,9 @@ from typing import Final
 
 from advisor.cost.unknown_costs import describe_priced_field
 from advisor.formats.import_result import ImportedField, ValueOrigin
-from advisor.model.assumed_fields import Certainty, knowledge
 from advisor.model.design import Design
 from advisor.model.gaps import Gap, GapKind
+from advisor.model.imported.assumed_fields import Certainty, knowledge
 from advisor.patterns import LazyPattern
 
 _GUESS: Final = LazyPattern(r"[;,] (?:so )?(?:assuming |\S+ is assumed).*")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from advisor.model.derived_fields import update_origin
 from advisor.model.vocabulary import ImageFamily, Tool
-from advisor.plan.device_plugins import DevicePlugin, list_needed_plugins
+from advisor.plan.nodes.device_plugins import DevicePlugin, list_needed_plugins
 from advisor.plan.presence import SOFTWARE_FIELD
 
 if TYPE_CHECKING:

@@ -15,7 +15,7 @@ from advisor.formats.importing.node_groups import ImportedNodeGroup
 from advisor.formats.reader_context import SourcedValue
 from advisor.model.vocabulary import PoolKind
 from advisor.plan.layout import count_per_zone
-from advisor.plan.node_groups import count_spot_instances
+from advisor.plan.nodes.node_groups import count_spot_instances
 
 _SPOT: Final = "-spot"
 _MAX_ON_DEMAND_BASE: Final = 20

@@ -25,7 +25,7 @@ from advisor.formats.importing.placeholders import (
 )
 from advisor.formats.reader_context import slugify_name
 from advisor.formats.yaml.documents import Tree
-from advisor.model.infrastructure import Placement
+from advisor.model.sections.infrastructure import Placement
 from advisor.patterns import LazyPattern
 
 

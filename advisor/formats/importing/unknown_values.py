@@ -20,11 +20,11 @@ from advisor.formats.importing.stand_ins import Kind, Placeholder, Template
 from advisor.formats.importing.user_access import ROLES
 from advisor.formats.reader_context import get_nested
 from advisor.formats.yaml.documents import Tree
-from advisor.model.assumed_fields import find_covering_path
 from advisor.model.design import Design
 from advisor.model.gaps import Gap, GapKind
-from advisor.model.tags import MOST_OMITTED_TAGS
+from advisor.model.imported.assumed_fields import find_covering_path
 from advisor.model.text import printable
+from advisor.model.values.tags import MOST_OMITTED_TAGS
 
 _REASON: Final = "the file has a placeholder instead of the value"
 _REMEDY: Final = "Fill in the placeholders, for example with envsubst, and check the result."

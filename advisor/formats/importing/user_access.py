@@ -12,7 +12,9 @@ from pydantic import ValidationError
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import DesignRecorder, get_nested_list
 from advisor.formats.yaml.documents import Tree
-from advisor.model.company import (
+from advisor.model.derived_fields import update_origin
+from advisor.model.design import MOST_OTHER_ACCESS, Design, Identity
+from advisor.model.sections.company import (
     CLUSTER_ADMIN_POLICY,
     GROUP_PREFIX,
     MOST_ROLES,
@@ -23,8 +25,6 @@ from advisor.model.company import (
     require_distinct_roles,
     sort_roles,
 )
-from advisor.model.derived_fields import update_origin
-from advisor.model.design import MOST_OTHER_ACCESS, Design, Identity
 from advisor.model.text import printable
 from advisor.model.vocabulary import Permissions
 from advisor.patterns import LazyPattern

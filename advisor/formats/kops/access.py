@@ -8,7 +8,7 @@ from advisor.formats.exporting.draft import uses_irsa
 from advisor.formats.exporting.user_access import OIDC_COMMENT, get_oidc_login
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
 from advisor.formats.kops.role_mappings import build_identity_mappings
-from advisor.model.company import OIDC_PREFIX
+from advisor.model.sections.company import OIDC_PREFIX
 from advisor.model.vocabulary import Authorization, UserAuthentication
 
 _AUDIT_FOLDER = "/etc/kubernetes/audit"

@@ -9,7 +9,7 @@ from advisor.formats.kops.reading.user_access import MASTERS
 from advisor.formats.reader_context import get_nested, get_nested_list, list_nested_mappings
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.merge import get_element_identity
-from advisor.model.company import GROUP_PREFIX
+from advisor.model.sections.company import GROUP_PREFIX
 from advisor.model.vocabulary import Permissions
 
 _ADMINS: Final = f"{GROUP_PREFIX}{Permissions.ADMIN}"

@@ -8,7 +8,7 @@ from advisor.formats.exporting.draft import uses_load_balancer_controller
 from advisor.formats.kops.capabilities import EXPANDERS, uses_external_dns
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
 from advisor.formats.kops.installation import list_granted_addons, resolve_kops_installation
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.vocabulary import (
     Interruption,
     NodeAutoscaler,

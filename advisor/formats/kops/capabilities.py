@@ -8,9 +8,9 @@ from typing import Final
 from advisor.addons.cluster import lacks_internet_egress
 from advisor.formats.exporting.draft import has_dns_zone, has_private_nodes, spans_zones
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import NodePool
-from advisor.model.ingress_traffic import uses_gateway_routes
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.ingress_traffic import uses_gateway_routes
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     ApiDns,
     Cni,
@@ -20,7 +20,7 @@ from advisor.model.vocabulary import (
     ServiceDns,
     VolumeType,
 )
-from advisor.plan.cluster_cidrs import POD_ADDRESSES_FROM_VPC
+from advisor.plan.addresses.cluster_cidrs import POD_ADDRESSES_FROM_VPC
 from advisor.plan.layout import control_plane_zones
 from advisor.versions import parse_version
 

@@ -24,7 +24,7 @@ from advisor.formats.kops.capabilities import (
     is_etcd_version_supported,
 )
 from advisor.formats.kops.draft import KopsExportContext
-from advisor.model.infrastructure import Etcd, Volume
+from advisor.model.sections.infrastructure import Etcd, Volume
 from advisor.model.vocabulary import (
     ApiDns,
     ControlPlaneTier,

@@ -33,7 +33,7 @@ from advisor.formats.kops.capabilities import (
 from advisor.formats.kops.draft import KopsExportContext
 from advisor.formats.kops.isolation import creates_endpoints
 from advisor.formats.kops.pod_network import supports_encryption
-from advisor.model.infrastructure import WITHOUT_NAT, ClusterDns, Network
+from advisor.model.sections.infrastructure import WITHOUT_NAT, ClusterDns, Network
 from advisor.model.vocabulary import (
     CiliumIdentity,
     Cni,

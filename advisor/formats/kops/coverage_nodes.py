@@ -31,7 +31,7 @@ from advisor.formats.kops.coverage_control_plane import (
 from advisor.formats.kops.draft import KopsExportContext
 from advisor.formats.kops.instances import choose_containerd_version, get_ami
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool, Taint
+from advisor.model.sections.infrastructure import NodePool, Taint
 from advisor.model.vocabulary import ContainerRuntime, ImageFamily, OperatingSystem, PoolKind
 from advisor.versions import minor_version
 

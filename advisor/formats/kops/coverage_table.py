@@ -38,8 +38,8 @@ from advisor.formats.kops.draft import (
 )
 from advisor.formats.kops.pod_network import enforces_network_policy
 from advisor.model.design import Design
-from advisor.model.infrastructure import Karpenter
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import Karpenter
 from advisor.model.vocabulary import (
     Authorization,
     BindingMode,

@@ -12,7 +12,7 @@ from advisor.formats.kops.capabilities import (
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
 from advisor.formats.kops.reading.etcd import BYTES_PER_GIB
 from advisor.model.design import is_imported
-from advisor.model.infrastructure import EtcdCluster
+from advisor.model.sections.infrastructure import EtcdCluster
 from advisor.model.vocabulary import VolumeType
 from advisor.plan.provisioning import kops_etcd_clusters
 

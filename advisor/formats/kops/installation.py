@@ -13,7 +13,7 @@ from advisor.formats.exporting.placeholder_pods import describe_placeholder_pods
 from advisor.formats.kops.capabilities import uses_external_dns
 from advisor.formats.kops.draft import KopsExportContext
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.plan.layout import pool_zones
 
 _CNI_ADDONS: Final = ("aws-vpc-cni", "calico", "calico-crds", "cilium", "flannel")

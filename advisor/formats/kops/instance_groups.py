@@ -34,10 +34,10 @@ from advisor.formats.kops.instances import (
     get_ami,
 )
 from advisor.formats.kops.network import KopsSubnetLayout
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.plan.facts import choose_max_pods
 from advisor.plan.layout import assign_zones_round_robin, deduplicate, pool_zones
-from advisor.plan.node_groups import NodeGroup, expand_pool
+from advisor.plan.nodes.node_groups import NodeGroup, expand_pool
 
 
 def build_instance_groups(

@@ -8,7 +8,7 @@ from typing import Any, Final
 from advisor.formats.exporting.comments import CommentedValue
 from advisor.formats.kops.capabilities import ROOT_VOLUMES, WITH_IOPS, is_managed_by_karpenter
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
-from advisor.model.infrastructure import NodePool, Volume
+from advisor.model.sections.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import VolumeType
 from advisor.versions import parse_version
 

@@ -6,7 +6,10 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.addons.target import Distribution
-from advisor.formats.aws.writing.api_access import describe_disconnection, describe_private_endpoint
+from advisor.formats.aws.writing.network.api_access import (
+    describe_disconnection,
+    describe_private_endpoint,
+)
 from advisor.formats.bundle.ami_updates import AmiUpdate, list_custom_updates
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.exporting import header as export_header

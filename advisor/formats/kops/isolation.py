@@ -12,9 +12,14 @@ from typing import Any, Final
 
 from advisor.addons.cluster import get_mirror_prefix, lacks_internet_egress
 from advisor.formats.aws.network_stack_names import ENDPOINTS_FILE
-from advisor.formats.aws.writing.account import render_stack_file
-from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, ref, to_logical_id
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_stack_name
+from advisor.formats.aws.writing.stacks.account import render_stack_file
+from advisor.formats.aws.writing.stacks.intrinsics import (
+    Value,
+    build_cfn_resource,
+    ref,
+    to_logical_id,
+)
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate, to_stack_name
 from advisor.formats.exporting.bundle_model.buckets import Bucket, add_bucket_suffix
 from advisor.formats.exporting.bundle_model.placeholders import mark_missing_answers
 from advisor.formats.exporting.result import ExportFile
@@ -23,8 +28,8 @@ from advisor.formats.kops.capabilities import mirrors_assets
 from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name
 from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
+from advisor.model.queries.vpc_cidrs import list_stated_vpc_cidrs
 from advisor.model.vocabulary import Cni, Encryption, ImageFamily
-from advisor.model.vpc_cidrs import list_stated_vpc_cidrs
 
 _GATEWAY_SERVICES: Final = ("s3", "dynamodb")
 

@@ -20,7 +20,7 @@ from advisor.formats.kops.capabilities import (
     uses_cilium_gateway,
 )
 from advisor.formats.kops.draft import KopsExportContext, drop_none_values
-from advisor.model.infrastructure import Network
+from advisor.model.sections.infrastructure import Network
 from advisor.model.vocabulary import CiliumIdentity, Cni, Encryption
 
 _REASONS = {

@@ -11,7 +11,7 @@ from advisor.durations import parse_duration_seconds
 from advisor.formats.import_result import LocatedDocumentError, Place
 from advisor.formats.reader_context import DesignRecorder, DocumentView, ImportContext
 from advisor.formats.yaml.documents import Tree
-from advisor.model.infrastructure import Placement
+from advisor.model.sections.infrastructure import Placement
 from advisor.model.vocabulary import ApiDns
 
 if TYPE_CHECKING:

@@ -13,7 +13,7 @@ from advisor.formats.exporting.shell import format_command, quote_shell_word
 from advisor.formats.kops.capabilities import list_control_plane_members
 from advisor.formats.kops.draft import KopsExportContext, get_state_store_url
 from advisor.formats.kops.planner.commands import KopsCluster
-from advisor.model.infrastructure import EtcdCluster
+from advisor.model.sections.infrastructure import EtcdCluster
 from advisor.plan.provisioning import kops_etcd_clusters
 
 RESTORE_SCRIPT: Final = "restore-etcd.sh"

@@ -9,8 +9,8 @@ from __future__ import annotations
 from typing import Any
 
 from advisor.formats.kops.reading.user_access import SESSION_SUFFIX
-from advisor.model.arns import parse_iam_arn
 from advisor.model.design import Design
+from advisor.model.values.arns import parse_iam_arn
 
 
 def build_identity_mappings(design: Design) -> list[dict[str, Any]]:

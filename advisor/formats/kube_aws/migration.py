@@ -6,14 +6,21 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
-from advisor.decisions.dependent_changes import Patch, make_cni_patcher, patch_all_node_groups
-from advisor.decisions.platform_switch import build_switch_to_eks_patch, make_tool_switch_patcher
+from advisor.decisions.patches.dependent_changes import (
+    Patch,
+    make_cni_patcher,
+    patch_all_node_groups,
+)
+from advisor.decisions.patches.platform_switch import (
+    build_switch_to_eks_patch,
+    make_tool_switch_patcher,
+)
 from advisor.errors import AdvisorError
 from advisor.formats.import_result import Diagnostic
 from advisor.formats.reader_context import DocumentView
 from advisor.formats.yaml.documents import Tree
 from advisor.model import paths
-from advisor.model.infrastructure import WITHOUT_NAT
+from advisor.model.sections.infrastructure import WITHOUT_NAT
 from advisor.model.vocabulary import Cni, NatMode, NodeAutoscaler, NodeSubnets, Tool
 from advisor.rules import Severity
 

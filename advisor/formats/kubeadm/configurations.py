@@ -12,8 +12,8 @@ from advisor.formats.import_result import LocatedDocumentError, Place
 from advisor.formats.kubeadm.settings import get_component_flag, get_flag_text
 from advisor.formats.reader_context import DocumentView, reserve_unique_name, slugify_name
 from advisor.formats.yaml.documents import ParsedDocuments, Tree
-from advisor.model.infrastructure import MAX_POOLS
 from advisor.model.parse import find_template_expression
+from advisor.model.sections.infrastructure import MAX_POOLS
 
 GROUPS: Final = ("kubeadm.k8s.io", "kubelet.config.k8s.io", "kubeproxy.config.k8s.io")
 _OLD: Final = ("MasterConfiguration", "NodeConfiguration")

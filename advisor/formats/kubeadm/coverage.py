@@ -37,7 +37,7 @@ from advisor.formats.kubeadm.draft import (
     is_valid_taint,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool, Rollout, Taint
+from advisor.model.sections.infrastructure import NodePool, Rollout, Taint
 from advisor.model.vocabulary import (
     ContainerRuntime,
     Interruption,

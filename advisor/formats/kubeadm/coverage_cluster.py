@@ -24,7 +24,7 @@ from advisor.formats.kubeadm.draft import (
     choose_cluster_cidrs,
     has_dedicated_etcd,
 )
-from advisor.model.infrastructure import ClusterDns, Etcd
+from advisor.model.sections.infrastructure import ClusterDns, Etcd
 from advisor.model.vocabulary import (
     ApiDns,
     Authorization,

@@ -15,11 +15,11 @@ from advisor.formats.exporting import draft as export_draft
 from advisor.formats.exporting.draft import can_join_self_managed_cluster, drop_none_values
 from advisor.formats.exporting.versions import resolve_kubernetes_patch_version
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool, Taint
-from advisor.model.labels import is_reserved_label, is_valid_label_key, is_valid_label_value
+from advisor.model.sections.infrastructure import NodePool, Taint
 from advisor.model.text import printable
+from advisor.model.values.labels import is_reserved_label, is_valid_label_key, is_valid_label_value
 from advisor.model.vocabulary import ApiDns, EtcdTopology, IpFamily, NodeSubnets, SubnetRole
-from advisor.plan.cluster_cidrs import POD_ADDRESSES_FROM_VPC
+from advisor.plan.addresses.cluster_cidrs import POD_ADDRESSES_FROM_VPC
 from advisor.plan.layout import control_plane_zones, etcd_zones, subnets
 from advisor.versions import parse_version
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.addons.cluster import count_pod_hops_to_imds
-from advisor.formats.aws.writing.api_access import describe_api_host
+from advisor.formats.aws.writing.network.api_access import describe_api_host
 from advisor.formats.bundle.ami_updates import AmiUpdate
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.exporting import header as export_header
@@ -47,7 +47,7 @@ from advisor.formats.steps.calls import (
 from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.step import Procedure, Step
 from advisor.model.vocabulary import ApiDns, ApiLoadBalancer, Tool
-from advisor.plan.node_groups import place_desired_nodes
+from advisor.plan.nodes.node_groups import place_desired_nodes
 
 _VALIDATION_SCOPE: Final = (
     "Checked offline: every field exists in the kubeadm v1beta4 API. CIDRs, labels and taints are "

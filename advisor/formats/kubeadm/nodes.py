@@ -16,7 +16,7 @@ from advisor.formats.kubeadm.draft import (
     get_api_dns_name,
     list_joinable_node_groups,
 )
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 
 PATCHES: Final = "/etc/kubernetes/patches"
 """The directory on each node for its node group's kubelet patch."""

@@ -12,7 +12,7 @@ from advisor.formats.kubeadm.configurations import KubeadmDocuments
 from advisor.formats.kubeadm.registration import infer_node_zone
 from advisor.formats.kubeadm.settings import KubeadmImportContext, get_component_flag, get_flag_text
 from advisor.formats.reader_context import DocumentView, SourcedValue
-from advisor.model.infrastructure import Placement
+from advisor.model.sections.infrastructure import Placement
 from advisor.model.vocabulary import ApiLoadBalancer, Scheme
 
 _REGION: Final = r"([a-z]{2,4}(?:-[a-z]+)+-\d)"

@@ -46,7 +46,7 @@ def read_live(
     from advisor.formats.live.client import ReadOnlyAwsClient, resolve_region
     from advisor.formats.live.fetch import fetch_cluster_resources
     from advisor.formats.live.reader import read_aws_responses
-    from advisor.model.baseline import record_baseline
+    from advisor.model.documents.baseline import record_baseline
 
     region = resolve_region(cluster, catalog)
     aws = ReadOnlyAwsClient(region, cluster.profile, timing)

@@ -12,8 +12,8 @@ from advisor.formats.live.client import UnreadResourceType
 from advisor.formats.live.context import RunningCluster
 from advisor.formats.live.policy import CNI_FIELDS
 from advisor.formats.reader_context import DesignRecorder
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.gaps import Gap, GapKind
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import Interruption
 
 _NEVER_DECLARED: Final = (

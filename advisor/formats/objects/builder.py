@@ -18,8 +18,8 @@ from advisor.formats.objects.inventory import (
     Unread,
 )
 from advisor.formats.objects.kept_fields import is_kept, is_kept_in_other_group, keep_checked_fields
-from advisor.model.position import Position
 from advisor.model.text import printable
+from advisor.model.values.position import Position
 
 UNKNOWN_REASON: Final = "the objects depend on unknown values"
 MAX_KEPT_OBJECTS: Final = 20_000

@@ -22,7 +22,7 @@ from advisor.formats.objects.fields import (
 from advisor.formats.objects.gitops import build_release
 from advisor.formats.objects.inventory import FieldPath, IamRole, Inventory, TrustedSubject
 from advisor.formats.objects.trust_policies import read_role
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 _MANIFEST_TYPES: Final = ("Custom::AWSCDK-EKS-KubernetesResource", "AWSQS::Kubernetes::Resource")
 _CHART_TYPES: Final = ("Custom::AWSCDK-EKS-HelmChart", "AWSQS::Kubernetes::Helm")

@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import Any, Final
 
 from advisor.errors import DocumentError
-from advisor.model.shapes import MAX_TEXT_LENGTH
+from advisor.model.sections.shapes import MAX_TEXT_LENGTH
 from advisor.model.text import printable
 from advisor.patterns import LazyPattern
 

@@ -16,7 +16,7 @@ from advisor.formats.objects.fields import (
     get_mappings,
 )
 from advisor.formats.objects.inventory import ChartRelease
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 RELEASE_KINDS: Final = frozenset(
     {

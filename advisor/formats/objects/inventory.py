@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.objects.fields import Object, as_mapping, as_text, is_unknown
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 FieldPath = tuple[str | int, ...]
 

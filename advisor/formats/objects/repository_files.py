@@ -41,8 +41,8 @@ from advisor.formats.objects.kustomizations import (
     iter_patch_targets,
     read_kustomization,
 )
-from advisor.model.position import Position
 from advisor.model.text import printable
+from advisor.model.values.position import Position
 from advisor.patterns import LazyPattern
 
 CHART_REASON: Final = "Helm charts are not rendered"

@@ -12,7 +12,7 @@ from advisor.formats.iam_policy import (
 )
 from advisor.formats.objects.fields import Object, as_known_text, as_text, is_unknown
 from advisor.formats.objects.inventory import IamRole, TrustedSubject
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 
 def read_role(address: str, values: Object, position: Position) -> IamRole:

@@ -13,14 +13,17 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.catalog import Catalog
 from advisor.errors import UnsupportedControlPlaneError
-from advisor.formats.aws.writing.features import get_kubernetes_minor
-from advisor.formats.aws.writing.identities import (
+from advisor.formats.aws.writing.addons.identities import (
     CredentialSource,
     choose_credential_source,
     list_controller_identities,
 )
-from advisor.formats.aws.writing.in_cluster import COMPANION_TITLES, build_companion_manifests
-from advisor.formats.aws.writing.installation import resolve_eks_installation
+from advisor.formats.aws.writing.addons.in_cluster import (
+    COMPANION_TITLES,
+    build_companion_manifests,
+)
+from advisor.formats.aws.writing.addons.installation import resolve_eks_installation
+from advisor.formats.aws.writing.features import get_kubernetes_minor
 from advisor.formats.aws.writing.resource_selection import (
     needs_interruption_queue,
     needs_oidc_provider,
@@ -84,7 +87,7 @@ from advisor.formats.terraform.writing.teardown import build_unprotect_files, li
 from advisor.formats.terraform.writing.vpc import TerraformNetwork, build_network
 from advisor.model.design import Design
 from advisor.model.vocabulary import SubnetRole
-from advisor.plan.pod_subnets import uses_pod_node_class
+from advisor.plan.network.pod_subnets import uses_pod_node_class
 from advisor.plan.provisioning import has_public_endpoint
 
 if TYPE_CHECKING:

@@ -22,7 +22,7 @@ from advisor.formats.vpc.replies import (
     VpcReplies,
     VpcReply,
 )
-from advisor.model.infrastructure import SubnetRoute
+from advisor.model.sections.infrastructure import SubnetRoute
 from advisor.model.text import printable
 from advisor.model.vocabulary import SubnetEgress
 

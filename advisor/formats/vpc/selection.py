@@ -14,7 +14,7 @@ from advisor.formats.vpc.replies import COMMANDS, ROUTE_TABLES
 from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design
-from advisor.model.existing_egress import summarize_routes
+from advisor.model.queries.existing_egress import summarize_routes
 from advisor.model.text import printable
 from advisor.model.vocabulary import NatMode, SubnetEgress
 

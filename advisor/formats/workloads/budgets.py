@@ -22,7 +22,7 @@ from advisor.formats.objects.fields import (
     get_mapping,
 )
 from advisor.formats.workloads.selectors import Selector, parse_selector
-from advisor.model.shapes import DisruptionBudget
+from advisor.model.sections.shapes import DisruptionBudget
 from advisor.scheduling.drain import JOB_KINDS, count_allowed_disruptions
 
 _PERCENTAGE: Final = re.compile(r"(100|[0-9]{1,2})%")

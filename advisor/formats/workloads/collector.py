@@ -31,8 +31,8 @@ from advisor.formats.workloads.pod_constraints import PodConstraints, read_const
 from advisor.formats.workloads.pod_requests import PodRequests, calculate_pod_requests, read_amounts
 from advisor.formats.workloads.strimzi import STRIMZI_GROUP, KafkaClusters, KafkaNodePool
 from advisor.model.gaps import Gap, GapKind
-from advisor.model.storage_classes import CLASS_ANNOTATION, DEFAULT_CLASS_ANNOTATIONS
 from advisor.model.text import printable
+from advisor.model.values.storage_classes import CLASS_ANNOTATION, DEFAULT_CLASS_ANNOTATIONS
 from advisor.model.vocabulary import EvictionEffect
 from advisor.scheduling.drain import JOB_KINDS
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from advisor.formats.objects.fields import Object, as_text, get_mapping, get_mappings
+from advisor.model.queries.workload_kinds import DO_NOT_DISRUPT, SAFE_TO_EVICT
 from advisor.model.vocabulary import EvictionEffect
-from advisor.model.workload_kinds import DO_NOT_DISRUPT, SAFE_TO_EVICT
 from advisor.scheduling.drain import JOB_KINDS
 
 

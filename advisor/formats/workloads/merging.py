@@ -6,8 +6,8 @@ from collections.abc import Callable, Hashable, Sequence
 from typing import Any, Final
 
 from advisor.formats.objects.fields import MAX_REPLICAS
-from advisor.model.shapes import PodShape
-from advisor.plan.pod_sets import count_peak_replicas
+from advisor.model.sections.shapes import PodShape
+from advisor.plan.pods.pod_sets import count_peak_replicas
 from advisor.scheduling import PodSet
 from advisor.scheduling.bounds import needs_own_node
 from advisor.scheduling.drain import find_permanent_block

@@ -28,11 +28,11 @@ from advisor.formats.objects.fields import (
 from advisor.formats.objects.inventory import KubernetesObject
 from advisor.formats.workloads.selectors import parse_expressions
 from advisor.model.base import NODE_POOL_DURATION
-from advisor.model.shapes import LabelRequirement
+from advisor.model.sections.shapes import LabelRequirement
 from advisor.model.vocabulary import ConsolidationPolicy, ImageFamily, InstanceStore, PoolKind
-from advisor.plan.gpu_labels import GPU_LABEL_PREFIXES
-from advisor.plan.node_labels import WELL_KNOWN_DOMAINS
-from advisor.plan.type_labels import type_meets
+from advisor.plan.capacity.node_labels import WELL_KNOWN_DOMAINS
+from advisor.plan.nodes.gpu_labels import GPU_LABEL_PREFIXES
+from advisor.plan.nodes.type_labels import type_meets
 from advisor.scheduling.cluster import ZONE_LABELS
 from advisor.scheduling.eligibility import value_meets
 

@@ -15,7 +15,7 @@ from advisor.formats.objects.fields import (
     get_mappings,
     parse_quantity,
 )
-from advisor.model.shapes import MAX_REQUEST
+from advisor.model.sections.shapes import MAX_REQUEST
 
 _MODELED: Final = ("cpu", "memory", "ephemeral-storage", "nvidia.com/gpu")
 _EFA: Final = "vpc.amazonaws.com/efa"

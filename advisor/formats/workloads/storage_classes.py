@@ -6,8 +6,8 @@ import re
 from typing import Final, NamedTuple
 
 from advisor.formats.workloads.collector import Claim, ObjectCollector
-from advisor.model.node_disks import LOCAL_PROVISIONERS
-from advisor.model.storage_classes import EBS_PROVISIONERS
+from advisor.model.queries.node_disks import LOCAL_PROVISIONERS
+from advisor.model.values.storage_classes import EBS_PROVISIONERS
 
 _NO_PROVISIONER: Final = "kubernetes.io/no-provisioner"
 _SHARED_STORAGE: Final = re.compile("efs|nfs|fsx|s3")

@@ -26,7 +26,7 @@ from advisor.formats.objects.load_balancing import (
     iter_backends,
 )
 from advisor.model.base import INGRESS_CLASS_PATTERN, NAMESPACE_PATTERN
-from advisor.model.ingress_traffic import DEFAULT_CLASS
+from advisor.model.queries.ingress_traffic import DEFAULT_CLASS
 from advisor.model.vocabulary import Clients, TrafficProtocol
 
 _PROTOCOLS_BY_KIND: Final = {

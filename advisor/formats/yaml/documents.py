@@ -30,8 +30,8 @@ from advisor.model.parse import (
     raise_document_error,
     raise_template_error,
 )
-from advisor.model.position import Position
 from advisor.model.text import MAX_FOREIGN_BYTES, printable
+from advisor.model.values.position import Position
 from advisor.patterns import LazyPattern
 
 if TYPE_CHECKING:

@@ -16,7 +16,7 @@ from typing import Any, Final
 from advisor.errors import AdvisorError
 from advisor.formats.import_result import Place
 from advisor.formats.yaml.documents import parse_documents
-from advisor.model.document import emit_yaml
+from advisor.model.documents.document import emit_yaml
 
 Tree = Mapping[str, Any]
 

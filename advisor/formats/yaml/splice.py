@@ -20,7 +20,7 @@ from advisor.formats.yaml.comments import list_commented_items, skip_nested_comm
 from advisor.formats.yaml.documents import intrinsic_function_name, normalize_key, parse_documents
 from advisor.formats.yaml.expression_masking import mask_expressions, unmask_expressions
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation, apply_edits
-from advisor.model.document import emit_yaml
+from advisor.model.documents.document import emit_yaml
 from advisor.model.text import format_yaml_scalar, quote
 
 # Flow-style values

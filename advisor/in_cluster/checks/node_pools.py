@@ -35,7 +35,7 @@ from advisor.in_cluster.checks.node_classes import (
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.problems import Problem, quote, report
 from advisor.in_cluster.software import KARPENTER
-from advisor.plan.device_plugins import (
+from advisor.plan.nodes.device_plugins import (
     PLUGINS_BY_ACCELERATOR,
     DevicePlugin,
     identify_plugins,

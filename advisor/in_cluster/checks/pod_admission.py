@@ -15,7 +15,7 @@ from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.exported_objects import IN_EXPORT
 from advisor.in_cluster.problems import Problem, quote, report
 from advisor.in_cluster.software import get_pod_spec, list_containers
-from advisor.plan.namespaces import ENFORCE_LABEL
+from advisor.plan.pods.namespaces import ENFORCE_LABEL
 
 POD_SECURITY_RULE: Final = "WL-007"
 _KINDS: Final = (*WORKLOAD_KINDS, "Rollout")

@@ -11,9 +11,9 @@ from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.problems import Problem, quote
 from advisor.in_cluster.software import list_containers
 from advisor.in_cluster.webhooks import Webhook, iter_webhooks
-from advisor.model.declarations import Installer
-from advisor.model.position import Position
-from advisor.plan.api_server_ports import KUBELET, is_port_blocked, list_blocked_ports
+from advisor.model.sections.declarations import Installer
+from advisor.model.values.position import Position
+from advisor.plan.network.api_server_ports import KUBELET, is_port_blocked, list_blocked_ports
 
 _RULE: Final = "NET-100"
 

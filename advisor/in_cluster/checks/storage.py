@@ -29,7 +29,7 @@ from advisor.in_cluster.volumes import (
     list_default_classes,
     may_bind_existing_volume,
 )
-from advisor.model.storage_classes import (
+from advisor.model.values.storage_classes import (
     AUTO_MODE_PROVISIONER,
     DEFAULT_CLASS_ANNOTATIONS,
     EBS_PROVISIONER,

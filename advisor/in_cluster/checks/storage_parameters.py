@@ -10,7 +10,11 @@ from advisor.errors import did_you_mean
 from advisor.formats.objects.fields import Object, as_mapping, as_text, is_unknown
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.problems import Problem, quote, report
-from advisor.model.storage_classes import AUTO_MODE_PROVISIONER, EBS_PROVISIONER, EFS_PROVISIONER
+from advisor.model.values.storage_classes import (
+    AUTO_MODE_PROVISIONER,
+    EBS_PROVISIONER,
+    EFS_PROVISIONER,
+)
 
 _EBS_KEYS: Final = (
     "allowAutoIOPSIncreaseOnModify", "allowAutoIOPSPerGBIncrease", "blockAttachUntilInitialized",

@@ -8,10 +8,10 @@ from typing import NamedTuple
 from advisor.decisions.decision import Value
 from advisor.model import paths
 from advisor.model.design import Design
+from advisor.model.queries.zone_goals import has_zone_outage_goal
 from advisor.model.vocabulary import Environment, ScenarioId
-from advisor.model.zone_goals import has_zone_outage_goal
-from advisor.recommend.ordering import Criterion
-from advisor.recommend.preferences import get_preference
+from advisor.recommend.ranking.ordering import Criterion
+from advisor.recommend.ranking.preferences import get_preference
 
 
 class Choice(NamedTuple):

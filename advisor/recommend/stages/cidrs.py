@@ -8,8 +8,9 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.model import paths
-from advisor.model.api_clients import list_api_client_cidrs
-from advisor.model.cidrs import (
+from advisor.model.design import Design
+from advisor.model.queries.api_clients import list_api_client_cidrs
+from advisor.model.values.cidrs import (
     PRIVATE_BLOCKS,
     SHARED_BLOCK,
     contains_cidr,
@@ -18,16 +19,15 @@ from advisor.model.cidrs import (
     fit_prefix_length,
     get_prefix_length,
 )
-from advisor.model.design import Design
 from advisor.model.vocabulary import IpFamily
-from advisor.plan.cluster_cidrs import (
+from advisor.plan.addresses.cluster_cidrs import (
     EKS_SERVICE_CIDRS,
     list_summary_routes,
     resolve_pod_cidr,
     resolve_service_cidr,
 )
 from advisor.plan.layout import LARGEST_VPC, control_plane_zones
-from advisor.plan.pod_subnets import list_vpc_cidrs
+from advisor.plan.network.pod_subnets import list_vpc_cidrs
 from advisor.plan.provisioning import is_kops_cluster, vpc_exists
 from advisor.recommend.stages.choice import Choice, apply_choices
 

@@ -7,10 +7,10 @@ from typing import Final
 
 from advisor.decisions.offers import name_tool
 from advisor.model.design import Design
-from advisor.model.node_zones import count_zones
+from advisor.model.queries.node_zones import count_zones
 from advisor.model.vocabulary import EtcdTopology, ScenarioId, Tool
-from advisor.recommend.ordering import Criterion
-from advisor.recommend.preferences import get_threshold
+from advisor.recommend.ranking.ordering import Criterion
+from advisor.recommend.ranking.preferences import get_threshold
 from advisor.recommend.stages.choice import (
     Choice,
     is_production,

@@ -12,15 +12,15 @@ from typing import Final
 from advisor.addons.ingress import supports_ip_targets
 from advisor.decisions.conditions import has_vpc_pod_ips, lacks_public_subnets, may_face_internet
 from advisor.model.design import Design, cluster_exists
-from advisor.model.ingress_traffic import (
+from advisor.model.queries.ingress_traffic import (
     CONTROLLERS_BY_CLASS,
     DEFAULT_CLASS,
     has_only_layer_4_traffic,
     has_traffic_answers,
     needs_layer_4_nlb,
 )
-from advisor.model.node_zones import count_zones
-from advisor.model.protections import wants_waf
+from advisor.model.queries.node_zones import count_zones
+from advisor.model.queries.protections import wants_waf
 from advisor.model.vocabulary import (
     Clients,
     IngressController,

@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from advisor.decisions.monitoring import Backend, choose_logging_backend, choose_metrics_backend
+from advisor.decisions.needs.monitoring import (
+    Backend,
+    choose_logging_backend,
+    choose_metrics_backend,
+)
 from advisor.model.design import Design
-from advisor.model.team_addons import TEAM
+from advisor.model.queries.team_addons import TEAM
 from advisor.recommend.stages.choice import Choice, keep
 
 

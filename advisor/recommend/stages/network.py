@@ -7,8 +7,8 @@ from typing import Final
 
 from advisor.decisions.conditions import lacks_public_subnets, uses_kops
 from advisor.model.design import Design, is_imported
-from advisor.model.existing_egress import list_fixed_subnets
-from advisor.model.node_zones import count_node_zones, count_zones
+from advisor.model.queries.existing_egress import list_fixed_subnets
+from advisor.model.queries.node_zones import count_node_zones, count_zones
 from advisor.model.vocabulary import (
     Cni,
     IpFamily,
@@ -19,7 +19,7 @@ from advisor.model.vocabulary import (
     SubnetRole,
 )
 from advisor.plan.provisioning import vpc_exists
-from advisor.recommend.ordering import Criterion
+from advisor.recommend.ranking.ordering import Criterion
 from advisor.recommend.stages.choice import (
     Choice,
     is_production,

@@ -9,10 +9,10 @@ from advisor.catalog import bundled
 from advisor.model.design import Design
 from advisor.model.sentences import lower_first_word
 from advisor.model.vocabulary import NodeAutoscaler
-from advisor.plan.pod_sets import compute_peak_requests
-from advisor.recommend.demand import Demand, classify_demand, sum_fixed_stateful_vcpus
-from advisor.recommend.estimates import has_estimated_vcpus
-from advisor.recommend.preferences import get_threshold
+from advisor.plan.pods.pod_sets import compute_peak_requests
+from advisor.recommend.answers.estimates import has_estimated_vcpus
+from advisor.recommend.ranking.demand import Demand, classify_demand, sum_fixed_stateful_vcpus
+from advisor.recommend.ranking.preferences import get_threshold
 from advisor.recommend.stages.choice import Choice, fall_back, keep, prefer
 
 _NODE_GROUPS: Final = NodeAutoscaler.CLUSTER_AUTOSCALER.value

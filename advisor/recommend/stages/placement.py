@@ -6,15 +6,15 @@ from collections.abc import Iterator
 from itertools import chain
 from typing import Final
 
-from advisor.decisions.region_changes import describe_zone_limit
-from advisor.decisions.zone_count import has_third_zone
+from advisor.decisions.patches.region_changes import describe_zone_limit
+from advisor.decisions.questions.zone_count import has_third_zone
 from advisor.model.design import Design
-from advisor.model.protections import wants_waf
-from advisor.model.shapes import PodShape
+from advisor.model.queries.protections import wants_waf
+from advisor.model.sections.shapes import PodShape
 from advisor.model.vocabulary import Environment, RegionMode, ScenarioId
-from advisor.plan.failover import has_volumes
-from advisor.recommend.ordering import Criterion
-from advisor.recommend.preferences import get_threshold
+from advisor.plan.regions.failover import has_volumes
+from advisor.recommend.ranking.ordering import Criterion
+from advisor.recommend.ranking.preferences import get_threshold
 from advisor.recommend.stages.choice import (
     Choice,
     is_production,

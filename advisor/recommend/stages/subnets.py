@@ -11,20 +11,20 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.decisions.conditions import has_private_nodes
-from advisor.model.cidrs import SHARED_BLOCK, find_free_cidr, get_prefix_length
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.values.cidrs import SHARED_BLOCK, find_free_cidr, get_prefix_length
 from advisor.model.vocabulary import (
     NatMode,
     OperatingSystem,
     SubnetLayout,
     Tool,
 )
-from advisor.plan.address_demand import Consumer, count_fixed_addresses
-from advisor.plan.address_table import describe_shortage
-from advisor.plan.addresses import AddressPlan, plan_addresses
+from advisor.plan.addresses.address_plan import AddressPlan, plan_addresses
+from advisor.plan.addresses.demand import Consumer, count_fixed_addresses
+from advisor.plan.addresses.table import describe_shortage
 from advisor.plan.layout import LARGEST_VPC, SMALLEST_LOAD_BALANCER_SUBNET, zones_in_use
-from advisor.plan.pod_subnets import list_pod_subnets, list_vpc_cidrs, supports_pod_subnets
+from advisor.plan.network.pod_subnets import list_pod_subnets, list_vpc_cidrs, supports_pod_subnets
 from advisor.plan.provisioning import vpc_exists
 from advisor.recommend.stages.choice import Choice, apply_choices
 from advisor.recommend.stages.cidrs import list_connected_cidrs

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import is_stand_in
+from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.plan import has_known_instances
-from advisor.plan.worker_subnets import find_unknown_egress_field
+from advisor.plan.network.worker_subnets import find_unknown_egress_field
 from advisor.report.architecture.describe import describe_architecture
 from advisor.report.architecture.failures import mark_failure, mark_single_points_of_failure
 from advisor.report.architecture.model import ASSUMED, Architecture

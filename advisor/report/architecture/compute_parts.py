@@ -8,14 +8,14 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from advisor.model.assumed_fields import Certainty, Knowledge, combine_knowledge, knowledge
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.imported.assumed_fields import Certainty, Knowledge, combine_knowledge, knowledge
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind, SubnetRole, Tool
 from advisor.plan.layout import deduplicate, etcd_zones, pool_zones, zones_in_use
 from advisor.plan.provisioning import uses_auto_scaling_groups
 from advisor.plan.resources import DiskSize, InstanceSize, Resource, ResourceKind, ResourceRole
-from advisor.plan.traffic import worker_zones
+from advisor.plan.traffic.data_transfer import worker_zones
 from advisor.report.architecture import model
 from advisor.report.architecture.grouping import (
     NODE_GROUP_PREFIX,

@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Final
 
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.model.vocabulary import IpFamily, SubnetRole
 from advisor.plan import Plan
 from advisor.plan.layout import zones_in_use

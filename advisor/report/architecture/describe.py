@@ -8,8 +8,13 @@ from typing import Final
 from advisor import decisions
 from advisor.evaluate import Evaluation
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in, is_zone_name_assumed, knowledge, mark_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import (
+    is_stand_in,
+    is_zone_name_assumed,
+    knowledge,
+    mark_assumed,
+)
 from advisor.plan import has_known_instances
 from advisor.plan.layout import deduplicate, zones_in_use
 from advisor.plan.resources import ResourceKind

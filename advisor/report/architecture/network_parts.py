@@ -7,17 +7,17 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in, mark_assumed
 from advisor.model.design import Design
-from advisor.model.unseen_resources import LOAD_BALANCER_FIELDS
+from advisor.model.imported.assumed_fields import is_stand_in, mark_assumed
+from advisor.model.imported.unseen_resources import LOAD_BALANCER_FIELDS
 from advisor.model.vocabulary import NatMode, NodeSubnets, SubnetRole
 from advisor.plan import Plan
 from advisor.plan.layout import PlannedSubnet, deduplicate, zones_in_use
-from advisor.plan.network import REGIONAL_NAT
-from advisor.plan.pod_subnets import list_pod_subnets, list_vpc_cidrs
+from advisor.plan.network.pod_subnets import list_pod_subnets, list_vpc_cidrs
+from advisor.plan.network.vpc_resources import REGIONAL_NAT
+from advisor.plan.network.worker_subnets import is_existing_nat_assumed, list_worker_subnets
 from advisor.plan.provisioning import uses_single_nat_gateway, vpc_exists
 from advisor.plan.resources import BalancerSize, EndpointSize, ResourceKind
-from advisor.plan.worker_subnets import is_existing_nat_assumed, list_worker_subnets
 from advisor.report.architecture import model
 from advisor.report.architecture.grouping import ResourceGroup
 from advisor.report.architecture.model import NORMAL, Area, Member, Part, Status, SubnetRow, Symbol

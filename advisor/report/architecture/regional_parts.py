@@ -6,14 +6,14 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
-from advisor.model.assumed_fields import is_stand_in, mark_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_stand_in, mark_assumed
 from advisor.model.vocabulary import RegionMode
 from advisor.plan.layout import deduplicate
 from advisor.plan.provisioning import takes_etcd_backups
-from advisor.plan.replication import backup_regions, list_additional_cluster_regions
+from advisor.plan.regions.standby import is_standby_smaller
 from advisor.plan.resources import Meter, Resource, ResourceKind, ResourceRole
-from advisor.plan.standby import is_standby_smaller
+from advisor.plan.traffic.replication import backup_regions, list_additional_cluster_regions
 from advisor.report.architecture.compute_parts import count_instances
 from advisor.report.architecture.grouping import (
     BACKUPS_PREFIX,

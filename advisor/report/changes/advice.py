@@ -15,7 +15,7 @@ from advisor.actions.fix.advice_result import AdviceResult
 from advisor.actions.fix.fixable import list_fixable_findings
 from advisor.actions.fix.migrate import MigrationResult
 from advisor.changes.losses import describe_other_losses
-from advisor.decisions.field_titles import generalize_path
+from advisor.decisions.wording.field_titles import generalize_path
 from advisor.formats.base import FieldEdit
 from advisor.formats.input_files import Role
 from advisor.formats.registry import get_reader

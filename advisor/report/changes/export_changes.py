@@ -16,6 +16,7 @@ from advisor.actions.export_history.changes import (
     widen_change,
 )
 from advisor.actions.loading.workload_gaps import join_names
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.formats.exporting.folder import README
 from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT, STEP_SCRIPTS, get_folder_plan
 from advisor.formats.exporting.result import Export
@@ -27,15 +28,14 @@ from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.formats.steps.summary import list_notice_texts, quote_script_path, summarize_steps
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import UNREAD_SWITCHES, Application, Design, cluster_exists, is_imported
-from advisor.model.folder_design import NOT_DEPLOYED, list_different_fields
-from advisor.model.ingress_traffic import list_public_defaults
-from advisor.plan.replication import list_additional_cluster_regions
+from advisor.model.documents.folder_design import NOT_DEPLOYED, list_different_fields
+from advisor.model.queries.ingress_traffic import list_public_defaults
+from advisor.plan.traffic.replication import list_additional_cluster_regions
 from advisor.report.changes.node_pool_counts import name_exported_setting, omit_repeated_minimums
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
 from advisor.report.wording.fields import name_setting
 from advisor.store.output_folder import COPIES_FOLDER
-from advisor.update_behavior import UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.actions.export.folder import FolderUpdate

@@ -9,7 +9,7 @@ from advisor.actions.export_history.changes import FieldChange
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.design import Design
 from advisor.model.text import printable
-from advisor.plan.node_groups import launches_for_pods
+from advisor.plan.nodes.node_groups import launches_for_pods
 from advisor.report.wording.fields import name_setting
 
 _TITLES: Final = {"desired": "Expected node count", "max": "Nodes within the CPU limit"}

@@ -9,6 +9,7 @@ from advisor.actions.export.file_effects import FileEffects, describe_file_effec
 from advisor.actions.export.folder_files import are_only_readmes
 from advisor.actions.loading.workload_gaps import join_names
 from advisor.changes import Loss, LossKind
+from advisor.changes.update_behavior import FieldUpdate, UpdateBehavior
 from advisor.cost import Bill
 from advisor.errors import AdvisorError
 from advisor.model.derived_fields import NODE_GROUPS
@@ -20,7 +21,6 @@ from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
 from advisor.report.wording.outages import name_event
 from advisor.report.wording.totals import explain_unknown_difference, format_total
-from advisor.update_behavior import FieldUpdate, UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.actions.editing.verified_edit import VerifiedEdit

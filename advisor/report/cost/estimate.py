@@ -17,7 +17,7 @@ from advisor.cost.lines import format_plain_number, format_unit_price
 from advisor.cost.omissions import list_gaps
 from advisor.cost.views import CostGrouping, Period, get_component_name, group_cost_lines
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import mark_assumed
+from advisor.model.imported.assumed_fields import mark_assumed
 from advisor.model.markdown import (
     escape_literal,
     format_markdown_rows,

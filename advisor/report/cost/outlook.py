@@ -18,13 +18,13 @@ from advisor.evaluate import Evaluation
 from advisor.model.design import Design, cluster_exists
 from advisor.model.gaps import GapKind
 from advisor.model.vocabulary import NodeAutoscaler
-from advisor.plan.address_table import describe_shortage, has_known_addresses
-from advisor.plan.addresses import plan_addresses
-from advisor.plan.capacity import ClusterCapacity
-from advisor.plan.required_sizes import is_workload_assumed, must_survive_zone_outage
+from advisor.plan.addresses.address_plan import plan_addresses
+from advisor.plan.addresses.table import describe_shortage, has_known_addresses
+from advisor.plan.capacity.comparison import ClusterCapacity
+from advisor.plan.capacity.required_sizes import is_workload_assumed, must_survive_zone_outage
+from advisor.plan.capacity.sizing import ResourceAmounts
+from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS
 from advisor.plan.resources import HOURS_PER_WEEK
-from advisor.plan.sizing import ResourceAmounts
-from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS
 from advisor.report.cost.prices import label_price_kind
 from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.screen import DEFAULT_SCREEN, Screen

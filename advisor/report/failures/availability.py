@@ -15,7 +15,7 @@ from advisor.availability import (
     describe_minutes,
 )
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import knowledge, mark_assumed
+from advisor.model.imported.assumed_fields import knowledge, mark_assumed
 from advisor.model.text import printable
 from advisor.report.import_report import format_assumed_values, get_assumed_values
 from advisor.report.layout.lists import format_list, join_sentences

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from advisor.model.text import printable
-from advisor.plan.simulation import Method
+from advisor.plan.placement.simulation import Method
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import format_count
 from advisor.report.wording.scheduling import describe_unmodeled, pending_data

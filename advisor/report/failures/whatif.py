@@ -13,8 +13,8 @@ from advisor.model.design import Design
 from advisor.model.design_gaps import list_input_gaps
 from advisor.model.dollars import format_dollar_change
 from advisor.model.gaps import GapKind
+from advisor.model.queries.zone_goals import get_zone_loss_capacity
 from advisor.model.text import printable
-from advisor.model.zone_goals import get_zone_loss_capacity
 from advisor.report.failures.rescheduling import (
     name_workloads,
     rescheduling_data,

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
-from advisor.plan.address_table import (
+from advisor.plan.addresses.table import (
     NUMBER_COLUMNS,
     RANGE_HEADINGS,
     SUBNET_HEADINGS,

@@ -8,7 +8,7 @@ from typing import Final
 from advisor.actions.problem_order import rank_problems
 from advisor.decisions import Step
 from advisor.evaluate import Evaluation
-from advisor.plan import address_table
+from advisor.plan.addresses import table as address_table
 from advisor.report.architecture import build_architecture
 from advisor.report.document import (
     Block,

@@ -8,7 +8,7 @@ from advisor.compare import split_compared_costs
 from advisor.cost.parts import CostPart
 from advisor.cost.views import CostGrouping
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import mark_assumed
+from advisor.model.imported.assumed_fields import mark_assumed
 from advisor.report.cost import estimate as cost_estimate
 from advisor.report.cost.estimate import group_lines_across_zones, label_line_group
 from advisor.report.cost.prices import label_price_kind

@@ -6,13 +6,14 @@ from collections.abc import Iterator
 
 from advisor import decisions
 from advisor.catalog import Catalog
+from advisor.changes.update_behavior import is_irreversible
 from advisor.compare import format_decision_value
 from advisor.decisions import Decision, Input, Step
 from advisor.formats.coverage import State, merge_shared_steps
 from advisor.formats.writing import coverage_of, targets
 from advisor.model import paths
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.report.document import (
     Block,
     Paragraph,
@@ -21,7 +22,6 @@ from advisor.report.document import (
 from advisor.report.wording.effects import describe_option
 from advisor.report.wording.rules import TOOL_LABELS
 from advisor.session import Session
-from advisor.update_behavior import is_irreversible
 
 
 def build_decisions(design: Design, catalog: Catalog) -> Iterator[Block]:

@@ -8,8 +8,8 @@ from typing import Final
 from advisor import presets
 from advisor.actions.problem_order import RankedProblem
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import combine_knowledge, is_stand_in, knowledge
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import combine_knowledge, is_stand_in, knowledge
 from advisor.plan import has_known_instances
 from advisor.plan.layout import control_plane_zones, etcd_zones, has_external_etcd
 from advisor.plan.provisioning import takes_etcd_backups

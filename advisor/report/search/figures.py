@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from advisor.evaluate import Evaluation
-from advisor.recommend.objectives import compute_objectives
+from advisor.recommend.ranking.objectives import compute_objectives
 from advisor.report.layout.amounts import format_usd
 from advisor.report.wording import downtime
 

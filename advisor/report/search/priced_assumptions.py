@@ -10,9 +10,9 @@ from advisor.cost.charges import METRIC_CHARGES, Category, Charge
 from advisor.cost.lines import Line
 from advisor.cost.parts import sum_lines
 from advisor.evaluate import Evaluation
-from advisor.plan.replication import BACKUP_TRANSFER_PREFIX, backup_regions
-from advisor.recommend.answers import get_question
-from advisor.recommend.proposals import Proposal, Proposals
+from advisor.plan.traffic.replication import BACKUP_TRANSFER_PREFIX, backup_regions
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.proposals.proposing import Proposal, Proposals
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import join_words
 from advisor.sizing.spare_cost import estimate_spare_cost

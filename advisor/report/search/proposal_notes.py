@@ -7,9 +7,10 @@ from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
 from advisor.addons.capacity import has_karpenter_node_repair
-from advisor.decisions.eviction_wording import describe_spot_interruption
-from advisor.decisions.geographies import describe_backup_location
-from advisor.model.node_platforms import uses_karpenter
+from advisor.decisions.patches.geographies import describe_backup_location
+from advisor.decisions.wording.eviction_wording import describe_spot_interruption
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.text import printable
 from advisor.model.vocabulary import (
     Architecture,
@@ -18,13 +19,12 @@ from advisor.model.vocabulary import (
     OperatingSystem,
     PoolKind,
 )
-from advisor.model.zone_goals import CAPACITY_FIELD
-from advisor.plan.required_sizes import must_keep_spare_nodes
-from advisor.plan.simulation import Method, list_size_checks
-from advisor.plan.type_labels import follows_from_type
-from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
+from advisor.plan.capacity.required_sizes import must_keep_spare_nodes
+from advisor.plan.nodes.type_labels import follows_from_type
+from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
+from advisor.plan.placement.simulation import Method, list_size_checks
 from advisor.recommend.layouts import uses_spot
-from advisor.recommend.proposals import DesignRequirements, Proposal, Proposals
+from advisor.recommend.proposals.proposing import DesignRequirements, Proposal, Proposals
 from advisor.report.layout.text import format_count
 from advisor.scheduling import PendingCause, PodSet
 from advisor.scheduling.bounds import find_limit_per_node, needs_own_node

@@ -10,23 +10,28 @@ from pydantic_core import to_jsonable_python
 
 from advisor.addons.cluster import lacks_internet_egress
 from advisor.cost.excluded_charges import describe_team_charge
-from advisor.decisions.needs import NEEDS
+from advisor.decisions.needs.declarations import NEEDS
 from advisor.model.design import Design
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from advisor.model.dollars import format_whole_dollars
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.text import printable
 from advisor.model.vocabulary import IpFamily, PoolKind, Purchase, ScenarioId
-from advisor.plan.node_groups import follows_pods, place_desired_nodes
+from advisor.plan.nodes.node_groups import follows_pods, place_desired_nodes
+from advisor.plan.placement.simulation import Verdict
 from advisor.plan.provisioning import nat_zones
-from advisor.plan.replication import list_additional_cluster_regions
-from advisor.plan.simulation import Verdict
-from advisor.plan.standby import is_standby_smaller
+from advisor.plan.regions.standby import is_standby_smaller
+from advisor.plan.traffic.replication import list_additional_cluster_regions
 from advisor.recommend.layouts import describe_nodes
-from advisor.recommend.objectives import compute_objectives
-from advisor.recommend.platform_names import label_platform
-from advisor.recommend.proposals import Compromise, DesignRequirements, Proposal, Proposals
-from advisor.recommend.shortlist import select_shortlist
+from advisor.recommend.proposals.proposing import (
+    Compromise,
+    DesignRequirements,
+    Proposal,
+    Proposals,
+)
+from advisor.recommend.proposals.shortlist import select_shortlist
+from advisor.recommend.ranking.objectives import compute_objectives
+from advisor.recommend.ranking.platform_names import label_platform
 from advisor.report.layout.details import omit_repeats
 from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Screen, Style

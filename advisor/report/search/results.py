@@ -18,9 +18,9 @@ from advisor.explore import (
 )
 from advisor.model.derived_fields import remove_record
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
 from advisor.model.paths import list_changed_fields
-from advisor.plan.required_sizes import is_workload_assumed
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.report.layout.details import omit_repeats
 from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Row, Screen, Style

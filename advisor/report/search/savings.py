@@ -8,9 +8,10 @@ from typing import Any, Final
 
 from advisor.actions.savings import ClusterSavings, SavingsAdvice, SavingSource
 from advisor.changes import Loss, LossKind
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
-from advisor.plan.required_sizes import is_workload_assumed
+from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Screen, Style
@@ -19,7 +20,6 @@ from advisor.report.wording.losses import loss_data
 from advisor.report.wording.repairs import describe_rollout
 from advisor.savings import Saving, SavingsList
 from advisor.savings.saving import Risk
-from advisor.update_behavior import UpdateBehavior
 
 _ROLLOUT_RISKS: Final = {
     UpdateBehavior.UNKNOWN: "unknown rollout",

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from advisor.evaluate import Evaluation
-from advisor.recommend.objectives import compute_objectives
+from advisor.recommend.ranking.objectives import compute_objectives
 from advisor.report.wording.scenarios import describe_unprotected, name_failure, qualify_change
 from advisor.scenarios import (
     Outcome,

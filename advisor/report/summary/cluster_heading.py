@@ -6,7 +6,7 @@ from pathlib import PurePath
 
 from advisor.actions.loading.cluster import Cluster
 from advisor.inputs import STDIN
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
 from advisor.report.layout.screen import Screen

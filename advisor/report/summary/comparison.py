@@ -11,7 +11,7 @@ from advisor.actions.compare.clusters import ComparisonResult
 from advisor.cost.omissions import list_gaps
 from advisor.evaluate import Evaluation
 from advisor.model.markdown import escape_literal, escape_markdown, format_markdown_rows
-from advisor.plan.required_sizes import is_workload_assumed
+from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.report.cost.outlook import describe_undersizing
 from advisor.report.layout.columns import GAP
 from advisor.report.layout.lists import join_sentences

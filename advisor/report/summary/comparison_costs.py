@@ -14,7 +14,7 @@ from advisor.cost.parts import CostPart, merge_cost_parts, sum_lines
 from advisor.evaluate import Evaluation
 from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
-from advisor.recommend.cost_change import compute_cost_change
+from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.report.layout.amounts import format_dollars, format_usd
 from advisor.report.layout.screen import Cell
 from advisor.report.layout.text import format_count

@@ -17,7 +17,7 @@ from advisor.model.derived_fields import (
 from advisor.model.design import Design
 from advisor.model.paths import get as get_field
 from advisor.model.text import printable
-from advisor.recommend.given import read_given
+from advisor.recommend.answers.given import read_given
 from advisor.recommend.layouts import describe_nodes
 from advisor.recommend.main_answers import (
     UNKNOWN,

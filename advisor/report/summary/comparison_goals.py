@@ -7,7 +7,7 @@ from typing import Final
 
 from advisor.evaluate import Evaluation
 from advisor.model.dollars import format_whole_dollars
-from advisor.recommend.requirements import BUDGET, Requirement, list_requirements
+from advisor.recommend.ranking.requirements import BUDGET, Requirement, list_requirements
 from advisor.report.layout.screen import Cell, Style
 from advisor.report.summary.comparison_rows import NOT_APPLICABLE, TableRow, build_scenario_row
 from advisor.scenarios import ScenarioId, ScenarioResult

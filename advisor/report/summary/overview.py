@@ -13,9 +13,9 @@ from advisor.actions.loading.cluster import Cluster, UnreadableCluster
 from advisor.cost.views import Period
 from advisor.inputs import STDIN, ResolvedInput, split_clusters
 from advisor.inputs.clusters import match_labels
-from advisor.model.assumed_fields import is_assumed, is_stand_in
 from advisor.model.design import Design
 from advisor.model.gaps import Gap
+from advisor.model.imported.assumed_fields import is_assumed, is_stand_in
 from advisor.model.text import printable
 from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Cell, Row, Screen, Style

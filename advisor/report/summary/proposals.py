@@ -8,10 +8,10 @@ from typing import Final
 from advisor.actions.propose import ProposalResult, name_proposals
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.vocabulary import Purchase, ScenarioId
-from advisor.recommend.budget_offers import Offer, Wish
-from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
-from advisor.recommend.proposals import DesignRequirements, Proposal, Proposals
-from advisor.recommend.titles import LEAN
+from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
+from advisor.recommend.proposals.budget_offers import Offer, Wish
+from advisor.recommend.proposals.proposing import DesignRequirements, Proposal, Proposals
+from advisor.recommend.proposals.titles import LEAN
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks

@@ -10,7 +10,7 @@ from advisor.actions.loading.cluster import Cluster
 from advisor.actions.savings import SAFE, ClusterSavings
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
-from advisor.plan.required_sizes import is_workload_assumed
+from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Cell, Row, Screen, Style
 from advisor.report.layout.text import format_count, join_words

@@ -15,7 +15,7 @@ from advisor.explore.by_platform import list_distinct_points
 from advisor.explore.search import uses_more_spot
 from advisor.model.text import printable
 from advisor.recommend.layouts import describe_nodes
-from advisor.recommend.platform_names import label_platform
+from advisor.recommend.ranking.platform_names import label_platform
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks

@@ -8,7 +8,7 @@ from typing import Final
 
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
-from advisor.recommend.cost_change import compute_cost_change
+from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.report.layout.text import format_count, join_words
 from advisor.report.wording.scenario_outcomes import explain_changes
 from advisor.report.wording.scenarios import name_failure, qualify_change

@@ -14,7 +14,7 @@ from advisor.inputs import STDIN
 from advisor.model.design import Design
 from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
-from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
+from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
 from advisor.report.failures.rescheduling import list_rescheduling_notes, name_workloads
 from advisor.report.failures.whatif import (
     OUTCOME_STYLES,

@@ -7,7 +7,7 @@ from typing import Final
 
 from advisor.actions.upgrade.plan import UpgradeResult
 from advisor.formats.steps.lines import Command
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import Tool
 from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.upgrade.steps import name_step

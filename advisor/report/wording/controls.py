@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from advisor.evaluate import Evaluation
-from advisor.model.frameworks import name_frameworks
+from advisor.model.needs.frameworks import name_frameworks
 from advisor.model.vocabulary import Framework
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import join_words
@@ -65,7 +65,7 @@ def describe_regulated_cost(evaluation: Evaluation) -> str:
     """Say what the regulated baseline adds per month; empty if the design has none."""
     if not evaluation.design.goals.compliance:
         return ""
-    from advisor.recommend.regulated_baseline import estimate_regulated_cost  # slow to import
+    from advisor.recommend.edits.regulated_baseline import estimate_regulated_cost  # slow to import
 
     added = estimate_regulated_cost(evaluation)
     if added is None:
@@ -79,7 +79,7 @@ def regulated_cost_data(evaluation: Evaluation) -> dict[str, str | None]:
     """Return what the regulated baseline adds for JSON; nothing if the design has none."""
     if not evaluation.design.goals.compliance:
         return {}
-    from advisor.recommend.regulated_baseline import estimate_regulated_cost  # slow to import
+    from advisor.recommend.edits.regulated_baseline import estimate_regulated_cost  # slow to import
 
     added = estimate_regulated_cost(evaluation)
     return {"regulated_baseline_usd": None if added is None else str(added)}

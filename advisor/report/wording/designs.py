@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-from advisor.decisions.eviction_wording import describe_spot_interruption
-from advisor.decisions.labels import label
 from advisor.decisions.offers import name_tool
+from advisor.decisions.wording.eviction_wording import describe_spot_interruption
+from advisor.decisions.wording.labels import label
 from advisor.evaluate import Evaluation
 from advisor.model.derived_fields import SPOT_SHARE
 from advisor.model.design import Design
-from advisor.model.node_zones import count_node_zones
+from advisor.model.queries.node_zones import count_node_zones
 from advisor.model.vocabulary import NatMode, NodeAutoscaler, NodeSubnets
 from advisor.recommend.layouts import compute_spot_share, uses_spot
-from advisor.recommend.platform_names import label_platform
+from advisor.recommend.ranking.platform_names import label_platform
 from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.text import format_count, join_words, lowercase_first
 

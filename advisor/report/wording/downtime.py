@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.availability import MINUTES_PER_YEAR
 from advisor.availability.inputs import list_failover_steps
-from advisor.plan.replication import list_additional_cluster_regions
+from advisor.plan.traffic.replication import list_additional_cluster_regions
 
 if TYPE_CHECKING:
     from advisor.availability import Availability

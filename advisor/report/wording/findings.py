@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.evaluate import Evaluation
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
-from advisor.model.node_zones import count_node_zones, count_zones
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.queries.node_zones import count_node_zones, count_zones
+from advisor.model.queries.zone_goals import get_zone_loss_capacity
 from advisor.model.text import printable
-from advisor.model.zone_goals import get_zone_loss_capacity
 from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style
 from advisor.report.layout.text import format_count
 from advisor.report.wording.gaps import describe_design_gaps

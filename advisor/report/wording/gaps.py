@@ -8,12 +8,12 @@ from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
 from advisor.cost.omissions import list_gaps
-from advisor.model.damaged_entries import is_damaged_entry
 from advisor.model.design import Design
 from advisor.model.design_gaps import UNSET_REGION
+from advisor.model.documents.damaged_entries import is_damaged_entry
 from advisor.model.gaps import Gap, GapKind
+from advisor.model.imported.unknown_inputs import list_unknown_fields
 from advisor.model.text import printable
-from advisor.model.unknown_inputs import list_unknown_fields
 from advisor.report.layout.screen import Screen, Style, clip_text
 
 _MAX_SUBJECTS: Final = 5

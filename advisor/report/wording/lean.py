@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.model.design import Design
-from advisor.model.node_zones import count_node_zones
+from advisor.model.queries.node_zones import count_node_zones
 from advisor.report.layout.text import join_words
 
 LEAN_NAME: Final = "Lean production"

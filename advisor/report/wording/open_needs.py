@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from advisor.actions.loading.workload_gaps import join_names
-from advisor.model.open_needs import OpenNeed, OpenNeedKind
+from advisor.model.needs.open_needs import OpenNeed, OpenNeedKind
 from advisor.model.text import printable
 
 _LABELS: Final = {

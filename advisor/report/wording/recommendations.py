@@ -6,25 +6,25 @@ import shlex
 from collections.abc import Collection, Sequence
 from decimal import Decimal
 
-from advisor.decisions.autoscaler_switch import can_export_karpenter
-from advisor.decisions.field_titles import name_field
+from advisor.changes.update_behavior import IRREVERSIBLE_FIELDS
 from advisor.decisions.offers import name_tool
+from advisor.decisions.patches.autoscaler_switch import can_export_karpenter
+from advisor.decisions.wording.field_titles import name_field
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.derived_fields import has_derived_architecture, is_derived, list_given_fields
 from advisor.model.design import Design, is_imported
 from advisor.model.dollars import format_whole_dollars
 from advisor.model.vocabulary import NodeAutoscaler, Tool
-from advisor.plan.required_sizes import compute_size_increases
+from advisor.plan.capacity.required_sizes import compute_size_increases
 from advisor.recommend import Departure, OptionRow
-from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
-from advisor.recommend.given import AUTOSCALER, MANAGED, TOOL
-from advisor.recommend.given_counts import UndersizedGroup
-from advisor.recommend.platform_names import get_platform_name
-from advisor.recommend.provisioners import CONTROL_PLANE_FIELDS
+from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
+from advisor.recommend.answers.given import AUTOSCALER, MANAGED, TOOL
+from advisor.recommend.answers.given_counts import UndersizedGroup
+from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS
+from advisor.recommend.ranking.platform_names import get_platform_name
 from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR
 from advisor.report.layout.text import join_words
-from advisor.update_behavior import IRREVERSIBLE_FIELDS
 
 
 def describe_departure(departure: Departure) -> str:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple
 from advisor.actions.finding_fix import NEEDS_MANUAL_DECISION
 from advisor.actions.repair import FixFieldChange, Repair, RepairOutcome, UnfixedFinding
 from advisor.changes.losses import describe_loss, describe_other_losses
+from advisor.changes.update_behavior import FieldUpdate, UpdateBehavior
 from advisor.model.text import format_yaml_scalar, printable
 from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style
@@ -16,7 +17,6 @@ from advisor.report.layout.text import format_count, join_words
 from advisor.report.wording.effects import describe_effect
 from advisor.report.wording.fields import name_setting
 from advisor.report.wording.losses import loss_data
-from advisor.update_behavior import FieldUpdate, UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.formats.kube_aws.migration import MigrationPlan

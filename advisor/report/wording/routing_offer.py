@@ -6,8 +6,8 @@ import shlex
 
 from advisor.evaluate import Evaluation
 from advisor.model.vocabulary import Cni, KubeProxy
-from advisor.plan.usage import is_usage_assumed
-from advisor.recommend.routing_offer import estimate_routing_saving
+from advisor.plan.traffic.usage import is_usage_assumed
+from advisor.recommend.proposals.routing_offer import estimate_routing_saving
 from advisor.report.layout.amounts import format_dollars
 
 

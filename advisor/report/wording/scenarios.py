@@ -9,8 +9,8 @@ from advisor.durations import format_duration
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.model.vocabulary import ScenarioId, ZoneLossCapacity
-from advisor.plan.required_sizes import must_survive_zone_outage
-from advisor.plan.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
+from advisor.plan.capacity.required_sizes import must_survive_zone_outage
+from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
 from advisor.report.layout.text import capitalize_first, join_words, lowercase_first
 from advisor.scenarios import (
     Impact,

@@ -8,9 +8,9 @@ from typing import Any, Final
 
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.text import printable
-from advisor.plan.pending_reasons import explain_pending
-from advisor.plan.simulation import Method, Verdict
-from advisor.plan.verdict_conditions import Conditions, name_workloads
+from advisor.plan.placement.pending_reasons import explain_pending
+from advisor.plan.placement.simulation import Method, Verdict
+from advisor.plan.placement.verdict_conditions import Conditions, name_workloads
 from advisor.report.layout.screen import Screen, Style
 from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.wording.open_needs import describe_open_needs

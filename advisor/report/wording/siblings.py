@@ -7,8 +7,8 @@ from decimal import Decimal
 
 from advisor.compare import CombinedCost
 from advisor.decisions import Decision
-from advisor.model.assumed_fields import is_stand_in
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.plan.provisioning import vpc_exists
 from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.text import format_count, join_words, lowercase_first

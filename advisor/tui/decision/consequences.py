@@ -13,12 +13,12 @@ from advisor.decisions.offers import name_tool
 from advisor.model.derived_fields import has_given_tool
 from advisor.model.design import is_imported
 from advisor.model.vocabulary import EtcdTopology
-from advisor.recommend.capabilities import describe_losses_briefly
+from advisor.recommend.ranking.capabilities import describe_losses_briefly
 from advisor.report.wording.scenarios import name_failure
 from advisor.rules import Finding, Severity
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioId
-from advisor.tui.outcomes import OUTCOME_SYMBOLS, describe_outcome
-from advisor.tui.theme import ERROR, SEVERITY_SYMBOLS, SUCCESS, WARNING
+from advisor.tui.rendering.outcomes import OUTCOME_SYMBOLS, describe_outcome
+from advisor.tui.rendering.theme import ERROR, SEVERITY_SYMBOLS, SUCCESS, WARNING
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation

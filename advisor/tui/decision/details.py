@@ -13,9 +13,9 @@ from advisor.tui.decision.consequences import (
     list_failure_causes,
 )
 from advisor.tui.decision.notable_changes import select_notable_changes
-from advisor.tui.questions import QuestionChoice
-from advisor.tui.theme import FRAME, MUTED
-from advisor.tui.wrapping import (
+from advisor.tui.questions.question import QuestionChoice
+from advisor.tui.rendering.theme import FRAME, MUTED
+from advisor.tui.rendering.wrapping import (
     count_fitting_texts,
     fit_phrases,
     fit_whole_phrases,

@@ -6,8 +6,8 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.tui.questions import AnswerStatus, WizardQuestion
-from advisor.tui.theme import MUTED, ONE_WAY, WARNING
+from advisor.tui.questions.question import AnswerStatus, WizardQuestion
+from advisor.tui.rendering.theme import MUTED, ONE_WAY, WARNING
 
 _STATUS_STYLES: Final = {
     AnswerStatus.GIVEN: "$foreground",

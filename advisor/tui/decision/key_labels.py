@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.tui.questions import QuestionKind, WizardQuestion
+from advisor.tui.questions.question import QuestionKind, WizardQuestion
 
 _SPACE_LABELS: Final = {
     QuestionKind.MANY: "Toggle",

@@ -9,13 +9,13 @@ from textual.content import Content
 from advisor import decisions
 from advisor.decisions.route import is_on_route
 from advisor.model.derived_fields import DESCRIPTIVE_FIELDS
-from advisor.plan.address_table import has_known_addresses
-from advisor.plan.addresses import plan_addresses
-from advisor.recommend.cost_change import compute_cost_change
-from advisor.recommend.option_rows import FieldChange, iter_field_changes
+from advisor.plan.addresses.address_plan import plan_addresses
+from advisor.plan.addresses.table import has_known_addresses
+from advisor.recommend.options.option_rows import FieldChange, iter_field_changes
+from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.tui.decision.notable_changes import find_question_id, select_notable_changes
-from advisor.tui.questions import WizardQuestion, get_decision_field_path
-from advisor.tui.theme import MUTED
+from advisor.tui.questions.question import WizardQuestion, get_decision_field_path
+from advisor.tui.rendering.theme import MUTED
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

@@ -11,9 +11,9 @@ from advisor.tui.decision.lead import render_lead
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import MAX_ROW_HEIGHT, OptionTable, TableLine
 from advisor.tui.decision.trade_off_table import TradeOffTable
-from advisor.tui.questions import QuestionKind, WizardQuestion
-from advisor.tui.theme import ERROR, WARNING
-from advisor.tui.wrapping import wrap_text
+from advisor.tui.questions.question import QuestionKind, WizardQuestion
+from advisor.tui.rendering.theme import ERROR, WARNING
+from advisor.tui.rendering.wrapping import wrap_text
 
 _BLANK: Final = TableLine(Content())
 _MIN_TABLE_HEIGHT: Final = 4

@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Final
 from textual.content import Content
 
 from advisor.tui.decision.state import Previews
-from advisor.tui.questions import QuestionKind, WizardQuestion
-from advisor.tui.theme import MUTED, ONE_WAY, RECOMMENDED, SUCCESS, WARNING
-from advisor.tui.wrapping import (
+from advisor.tui.questions.question import QuestionKind, WizardQuestion
+from advisor.tui.rendering.theme import MUTED, ONE_WAY, RECOMMENDED, SUCCESS, WARNING
+from advisor.tui.rendering.wrapping import (
     cut_text,
     fit_phrases,
     fit_whole_phrases,

@@ -24,9 +24,9 @@ from advisor.tui.decision.consequences import (
 )
 from advisor.tui.decision.node_cells import describe_node_cells, have_different_types
 from advisor.tui.decision.state import Previews
-from advisor.tui.outcomes import render_outcome
-from advisor.tui.questions import LONG_LIST, QuestionChoice, QuestionKind, WizardQuestion
-from advisor.tui.theme import (
+from advisor.tui.questions.question import LONG_LIST, QuestionChoice, QuestionKind, WizardQuestion
+from advisor.tui.rendering.outcomes import render_outcome
+from advisor.tui.rendering.theme import (
     CHOSEN,
     CURSOR,
     CURSOR_LINE,
@@ -41,7 +41,7 @@ from advisor.tui.theme import (
     WARNING,
     render_finding_counts,
 )
-from advisor.tui.wrapping import cut_text, fit_whole_phrases
+from advisor.tui.rendering.wrapping import cut_text, fit_whole_phrases
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow

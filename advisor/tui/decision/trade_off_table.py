@@ -16,9 +16,9 @@ from advisor.tui.decision.consequences import (
     leads_to_learning_stack,
 )
 from advisor.tui.decision.table import ASSUMED, GAP, Column, OptionTable
-from advisor.tui.questions import QuestionChoice
-from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, WARNING
-from advisor.tui.wrapping import cut_text
+from advisor.tui.questions.question import QuestionChoice
+from advisor.tui.rendering.theme import ERROR, MUTED, SEVERITY_SYMBOLS, WARNING
+from advisor.tui.rendering.wrapping import cut_text
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow

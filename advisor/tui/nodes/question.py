@@ -10,10 +10,10 @@ from advisor.decisions import Option
 from advisor.errors import AdvisorError
 from advisor.model.derived_fields import format_group_path, list_given_fields
 from advisor.model.vocabulary import PoolKind
+from advisor.recommend.answers.given import follows_from_answers
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.given import follows_from_answers
 from advisor.recommend.group_edits import can_remove_node_group, choose_type_option
-from advisor.recommend.option_rows import OptionRow
+from advisor.recommend.options.option_rows import OptionRow
 from advisor.recommend.type_comparison import (
     Drawback,
     TypeOption,
@@ -24,12 +24,12 @@ from advisor.sizing.group_roles import list_workers_first
 from advisor.sizing.node_split import PodBasis
 from advisor.tui.decision.state import Previews
 from advisor.tui.nodes.wording import list_caveats
-from advisor.tui.questions import AnswerStatus, QuestionChoice, WizardQuestion
+from advisor.tui.questions.question import AnswerStatus, QuestionChoice, WizardQuestion
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
     from advisor.model.design import Design
-    from advisor.model.infrastructure import NodePool
+    from advisor.model.sections.infrastructure import NodePool
     from advisor.session import Session
 
 

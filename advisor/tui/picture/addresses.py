@@ -9,10 +9,10 @@ from typing import Final
 from textual.content import Content
 
 from advisor.model.vocabulary import SubnetRole
-from advisor.plan.address_table import AddressTable
-from advisor.plan.addresses import SubnetUse
-from advisor.tui.theme import ERROR, FAINT, MUTED, SUCCESS
-from advisor.tui.wrapping import cut_text, fit_phrases, wrap_text
+from advisor.plan.addresses.address_plan import SubnetUse
+from advisor.plan.addresses.table import AddressTable
+from advisor.tui.rendering.theme import ERROR, FAINT, MUTED, SUCCESS
+from advisor.tui.rendering.wrapping import cut_text, fit_phrases, wrap_text
 
 LEGEND: Final = "█ used · ▒ at maximum size · ░ free"
 _WARM_ADDRESSES: Final = "The counts include the spare addresses that nodes keep for new pods."

@@ -10,8 +10,8 @@ from textual.content import Content
 
 from advisor.report.architecture.model import ASSUMED, Symbol
 from advisor.tui.picture.rows import Cell, Change, Column, Row
-from advisor.tui.theme import ERROR, FAINT, FRAME, MUTED
-from advisor.tui.wrapping import NUMBER
+from advisor.tui.rendering.theme import ERROR, FAINT, FRAME, MUTED
+from advisor.tui.rendering.wrapping import NUMBER
 
 NODE: Final = "■"
 SPOT_NODE: Final = "▨"

@@ -15,12 +15,12 @@ from advisor.report.architecture.model import Area
 from advisor.report.layout.text import format_count
 from advisor.report.wording.scenarios import OUTCOME_LABELS
 from advisor.scenarios import Outcome
-from advisor.tui.outcomes import OUTCOME_SYMBOLS
 from advisor.tui.picture.cells import CHANGED, COUNT, SPOT_NODE, ZoneColumns
 from advisor.tui.picture.rows import Change, Dollars, Picture, Row, compute_remainder, round_cost
 from advisor.tui.picture.targets import SOFTWARE_PREFIX, VPC, ZONES, mark_target
-from advisor.tui.theme import ERROR, FAINT, MUTED
-from advisor.tui.wrapping import cut_text, join_whole_names, wrap_text
+from advisor.tui.rendering.outcomes import OUTCOME_SYMBOLS
+from advisor.tui.rendering.theme import ERROR, FAINT, MUTED
+from advisor.tui.rendering.wrapping import cut_text, join_whole_names, wrap_text
 
 _COST_WIDTH: Final = 7
 _CHANGE_WIDTH: Final = 6

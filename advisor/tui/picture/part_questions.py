@@ -17,8 +17,8 @@ from advisor.report.architecture.grouping import (
     OTHER_NODE_GROUPS,
     SERVICE_PREFIX,
 )
-from advisor.tui.field_lookup import QuestionLocation
 from advisor.tui.picture.targets import SOFTWARE_PREFIX, VPC, ZONES
+from advisor.tui.questions.field_lookup import QuestionLocation
 
 _SERVICE_QUESTIONS: Final = {
     ResourceKind.SNAPSHOT: ("volume-snapshots",),

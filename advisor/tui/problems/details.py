@@ -10,7 +10,7 @@ from textual.content import Content
 from advisor.actions.finding_fix import NEEDS_MANUAL_DECISION
 from advisor.actions.problems import Problem, ProblemFix
 from advisor.changes.losses import Loss, describe_condition, describe_loss
-from advisor.decisions.field_titles import name_field
+from advisor.decisions.wording.field_titles import name_field
 from advisor.model import paths
 from advisor.model.text import printable
 from advisor.report.layout.text import capitalize_first
@@ -22,10 +22,10 @@ from advisor.report.problems import (
 )
 from advisor.report.wording.scenarios import describe_evidence, describe_open_result, name_failure
 from advisor.rules import Finding, State
-from advisor.tui.outcomes import describe_outcome, render_outcome
 from advisor.tui.problems.rows import ProblemRow, RowAction
 from advisor.tui.problems.rule_text import render_rule_text
-from advisor.tui.theme import ERROR, MUTED, SEVERITY_SYMBOLS, WARNING
+from advisor.tui.rendering.outcomes import describe_outcome, render_outcome
+from advisor.tui.rendering.theme import ERROR, MUTED, SEVERITY_SYMBOLS, WARNING
 
 _MAX_TEXT_LENGTH: Final = 2_000
 _HEADING: Final = "bold $text-primary"

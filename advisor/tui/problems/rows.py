@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 
 from advisor import decisions
 from advisor.actions.problems import Problem, ProblemKind
-from advisor.decisions.field_titles import name_field
+from advisor.decisions.wording.field_titles import name_field
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design, is_imported
 from advisor.model.text import printable
@@ -19,10 +19,10 @@ from advisor.report.wording.outages import describe_unconfirmed_fix
 from advisor.report.wording.repairs import describe_unapplied
 from advisor.rules import Finding
 from advisor.scenarios import ScenarioResult
-from advisor.tui.field_lookup import find_finding_field, locate_question
-from advisor.tui.problem_marks import PROBLEM_SYMBOLS
 from advisor.tui.problems.rule_text import render_rule_text
-from advisor.tui.theme import MUTED, SUCCESS, WAIVED, WARNING
+from advisor.tui.questions.field_lookup import find_finding_field, locate_question
+from advisor.tui.rendering.problem_marks import PROBLEM_SYMBOLS
+from advisor.tui.rendering.theme import MUTED, SUCCESS, WAIVED, WARNING
 
 _FOLD_ID: Final = "not-evaluated"
 

@@ -8,7 +8,7 @@ from typing import Final
 from textual.content import Content
 
 from advisor.actions.loading.remedies import remove_design_asides
-from advisor.decisions.field_titles import name_field
+from advisor.decisions.wording.field_titles import name_field
 from advisor.model.text import printable
 
 _MAX_LENGTH: Final = 2_000

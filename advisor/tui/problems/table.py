@@ -10,8 +10,8 @@ from textual.content import Content
 
 from advisor.tui.decision.table import TableLine
 from advisor.tui.problems.rows import ProblemRow, RowAction
-from advisor.tui.theme import CURSOR, CURSOR_LINE, FAINT, MUTED, SUCCESS
-from advisor.tui.wrapping import wrap_text
+from advisor.tui.rendering.theme import CURSOR, CURSOR_LINE, FAINT, MUTED, SUCCESS
+from advisor.tui.rendering.wrapping import wrap_text
 
 _MARGIN: Final = 4
 """The cursor and the symbol, each with a space."""

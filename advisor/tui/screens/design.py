@@ -17,25 +17,25 @@ from advisor import decisions
 from advisor.decisions import Step
 from advisor.errors import AdvisorError
 from advisor.formats.input_files import DESIGN_FILE
-from advisor.model.unknown_inputs import qualify_name
+from advisor.model.imported.unknown_inputs import qualify_name
 from advisor.report.wording.effects import list_effect_phrases
 from advisor.session import EditedQuestion, Session, compute_effect
 from advisor.store.records import POSITION_RECORD, read_record, write_record
 from advisor.tui import messages
-from advisor.tui.answers import describe_rejection
-from advisor.tui.header_line import DesignStatus, HeaderFigures
-from advisor.tui.navigation import DECIDE, STEP_ORDER, NavigationState
-from advisor.tui.node_groups import get_selected_node_group
-from advisor.tui.platform_line import format_platform_line
-from advisor.tui.problem_marks import render_problem_counts
-from advisor.tui.screens.decide import DecideView
+from advisor.tui.questions.answers import describe_rejection
+from advisor.tui.questions.navigation import DECIDE, STEP_ORDER, NavigationState
+from advisor.tui.questions.node_groups import get_selected_node_group
+from advisor.tui.questions.step_questions import list_route_steps
+from advisor.tui.rendering.header_line import DesignStatus, HeaderFigures
+from advisor.tui.rendering.platform_line import format_platform_line
+from advisor.tui.rendering.problem_marks import render_problem_counts
+from advisor.tui.screens.decide.view import DecideView
 from advisor.tui.screens.view_switcher import ViewSwitcher
 from advisor.tui.small_terminal import (
     WizardScreen,
     is_terminal_too_small,
 )
-from advisor.tui.step_questions import list_route_steps
-from advisor.tui.timers import call_after
+from advisor.tui.threads.timers import call_after
 from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.answer_list import ANSWERS_OPEN
 from advisor.tui.widgets.frame import VIEW_KEYS, VIEWS, DesignHeader
@@ -44,10 +44,10 @@ from advisor.tui.widgets.tab_digits import TabDigits
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
-    from advisor.tui.field_lookup import QuestionLocation
-    from advisor.tui.file_watch import FileWatch
-    from advisor.tui.open_design import OpenDesign
-    from advisor.tui.screens.problems import ProblemsView
+    from advisor.tui.editing.file_watch import FileWatch
+    from advisor.tui.editing.open_design import OpenDesign
+    from advisor.tui.questions.field_lookup import QuestionLocation
+    from advisor.tui.screens.problems.view import ProblemsView
     from advisor.tui.widgets.preview_picture import PreviewPicture
 
 _AT_ONCE_SECONDS: Final = 0.001
@@ -137,7 +137,7 @@ class DesignScreen(WizardScreen[None]):
         """Subscribe to design changes and draw the initial view."""
         self.work.changed.subscribe(self, self._design_changed)
         if self.work.cluster:
-            from advisor.tui.file_watch import FileWatch  # not needed for a design
+            from advisor.tui.editing.file_watch import FileWatch  # not needed for a design
 
             self._watch = FileWatch(self, self.work, self.work.cluster)
             self._watch.request_preview()
@@ -375,7 +375,9 @@ class DesignScreen(WizardScreen[None]):
         """Open the question whose answer has changed. The other tabs show the change themselves."""
         if edited is None or self.look.view != DECIDE:
             return
-        from advisor.tui.field_lookup import locate_edited_question  # the first paint needs none
+        from advisor.tui.questions.field_lookup import (
+            locate_edited_question,  # the first paint needs none
+        )
 
         found = locate_edited_question(edited, self.work.design, self.look.sight.pool)
         if found is None:
@@ -444,7 +446,9 @@ class DesignScreen(WizardScreen[None]):
 
     def action_save_defaults(self) -> None:
         """Save the roles, the tags and the account as the user's defaults for new designs."""
-        from advisor.tui.screens.company_editor import save_as_defaults  # few sessions ask for it
+        from advisor.tui.screens.decide.company_editor import (
+            save_as_defaults,  # few sessions ask for it
+        )
 
         save_as_defaults(self, self.work, self._opening)
 
@@ -485,7 +489,7 @@ class DesignScreen(WizardScreen[None]):
 
     def jump(self, path: str) -> None:
         """Open the question that sets the field ``path``, or offer the editor if there is none."""
-        from advisor.tui.field_lookup import locate_question  # the first paint needs none
+        from advisor.tui.questions.field_lookup import locate_question  # the first paint needs none
 
         if path == "provisioner.tool":
             self.action_view(_EXPORT)

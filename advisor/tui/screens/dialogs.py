@@ -17,7 +17,7 @@ from textual.screen import ModalScreen
 from textual.widgets import Input, OptionList, Static
 
 from advisor.errors import AdvisorError
-from advisor.tui.theme import ERROR, KEY, MUTED
+from advisor.tui.rendering.theme import ERROR, KEY, MUTED
 from advisor.tui.widgets.key_hints import KeyHints
 
 T = TypeVar("T")

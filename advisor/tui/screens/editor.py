@@ -13,12 +13,12 @@ from textual.app import App, SuspendNotSupported
 
 from advisor import decisions
 from advisor.errors import AdvisorError
-from advisor.model.document import read_design, write_design
-from advisor.tui.answers import describe_rejection
+from advisor.model.documents.document import read_design, write_design
+from advisor.tui.questions.answers import describe_rejection
 from advisor.tui.screens.dialogs import Ask, DialogChoice, confirm, show_error_dialog
 
 if TYPE_CHECKING:
-    from advisor.tui.open_design import OpenDesign
+    from advisor.tui.editing.open_design import OpenDesign
 
 _ABOUT_EDITING: Final = "Your changes are applied when you close the editor. Press u to undo them."
 _HEADER: Final = (

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Final
 
-from advisor.model.environment_tags import find_environment_tag
+from advisor.model.imported.unknown_inputs import qualify_name
 from advisor.model.text import printable
-from advisor.model.unknown_inputs import qualify_name
+from advisor.model.values.environment_tags import find_environment_tag
 from advisor.tui.screens.dialogs import Ask, DialogChoice
 
 if TYPE_CHECKING:
     from textual.app import App
 
-    from advisor.tui.open_design import OpenDesign
+    from advisor.tui.editing.open_design import OpenDesign
 
 _CHOICES: Final = (
     DialogChoice("production", "p", "Production   An outage is a problem, and all rules apply"),

@@ -18,8 +18,8 @@ from advisor.tui.path_completion import (
     has_unsupported_extension,
     list_path_completions,
 )
+from advisor.tui.rendering.theme import MUTED
 from advisor.tui.screens.dialogs import FilterDialog
-from advisor.tui.theme import MUTED
 
 if TYPE_CHECKING:
     from advisor.inputs import LoadedDesign

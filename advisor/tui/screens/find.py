@@ -12,15 +12,15 @@ from textual.widgets.option_list import Option
 from advisor.search import SearchIndex
 from advisor.tui.decision.consequences import summarize_option
 from advisor.tui.decision.state import Previews
-from advisor.tui.previews import OptionPreviewer
-from advisor.tui.questions import WizardQuestion
+from advisor.tui.questions.question import WizardQuestion
+from advisor.tui.rendering.wrapping import cut_text, fit_with_mark
 from advisor.tui.screens.dialogs import FilterDialog
 from advisor.tui.search_items import SearchItem, put_actionable_first
+from advisor.tui.threads.previews import OptionPreviewer
 from advisor.tui.widgets.detail_list import pad_or_truncate
-from advisor.tui.wrapping import cut_text, fit_with_mark
 
 if TYPE_CHECKING:
-    from advisor.tui.preview_thread import ThreadSession
+    from advisor.tui.threads.preview_thread import ThreadSession
 
 _MOST: Final = 120
 """The maximum number of results to show."""

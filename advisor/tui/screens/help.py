@@ -12,12 +12,11 @@ from textual.screen import Screen
 
 from advisor.recommend import OptionRow
 from advisor.report.wording.setup import explain_setup
-from advisor.tui.answer_rows import AnswerMark
 from advisor.tui.decision.consequences import list_consequences, list_dependent_changes
 from advisor.tui.decision.state import Previews
-from advisor.tui.questions import QuestionChoice, QuestionKind, WizardQuestion
-from advisor.tui.screens.dialogs import Reading
-from advisor.tui.theme import (
+from advisor.tui.questions.answer_rows import AnswerMark
+from advisor.tui.questions.question import QuestionChoice, QuestionKind, WizardQuestion
+from advisor.tui.rendering.theme import (
     CHOSEN,
     KEY,
     MUTED,
@@ -28,6 +27,7 @@ from advisor.tui.theme import (
     TICKED,
     UNTICKED,
 )
+from advisor.tui.screens.dialogs import Reading
 from advisor.tui.unbound import has_key
 from advisor.tui.widgets.answer_list import MARK_SYMBOLS
 

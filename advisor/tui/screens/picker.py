@@ -9,8 +9,8 @@ from textual.binding import Binding, BindingType
 from textual.content import Content
 from textual.widgets import Input, OptionList
 
+from advisor.tui.rendering.theme import CHOSEN, OPEN, TICKED, UNTICKED, WARNING
 from advisor.tui.screens.dialogs import FilterDialog
-from advisor.tui.theme import CHOSEN, OPEN, TICKED, UNTICKED, WARNING
 
 
 class PickerItem(NamedTuple):

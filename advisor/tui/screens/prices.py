@@ -14,9 +14,9 @@ from textual.widgets import Static
 
 from advisor.report.layout.remaining_time import RemainingTimeEstimator
 from advisor.store.prices import open_price_cache
-from advisor.tui.background import BackgroundSearch, Finished, Result
+from advisor.tui.rendering.theme import MUTED
 from advisor.tui.screens.dialogs import Dialog
-from advisor.tui.theme import MUTED
+from advisor.tui.threads.background import BackgroundSearch, Finished, Result
 from advisor.tui.widgets.key_hints import KeyHints
 
 if TYPE_CHECKING:

@@ -12,9 +12,9 @@ from advisor.errors import AdvisorError
 from advisor.model.design import Design
 from advisor.model.vocabulary import SubnetRole
 from advisor.plan.layout import zones_in_use
+from advisor.tui.questions.subnet_needs import can_create_subnets, describe_subnet_needs
+from advisor.tui.rendering.theme import ERROR
 from advisor.tui.screens.dialogs import FormDialog
-from advisor.tui.subnet_needs import can_create_subnets, describe_subnet_needs
-from advisor.tui.theme import ERROR
 
 
 class SubnetForm(FormDialog[str]):

@@ -16,12 +16,12 @@ from advisor.availability import Parameters
 from advisor.errors import AdvisorError
 from advisor.report.layout.screen import Screen
 from advisor.report.upgrade import upgrade_text
+from advisor.tui.rendering.theme import WARNING
 from advisor.tui.screens.dialogs import Reading
-from advisor.tui.theme import WARNING
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
-    from advisor.tui.open_design import OpenDesign
+    from advisor.tui.editing.open_design import OpenDesign
 
 _OMITS_CHANGES: Final = (
     "▲ This plan leaves out your pending changes, including new node group names. Write and "

@@ -8,15 +8,15 @@ from typing import TYPE_CHECKING
 
 from textual.widgets import ContentSwitcher
 
-from advisor.tui.background import BackgroundSearch
-from advisor.tui.navigation import DECIDE
+from advisor.tui.questions.navigation import DECIDE
+from advisor.tui.threads.background import BackgroundSearch
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
     from advisor.tui import WizardContext
-    from advisor.tui.open_design import OpenDesign
-    from advisor.tui.screens.export import ExportView
-    from advisor.tui.screens.problems import ProblemsView
+    from advisor.tui.editing.open_design import OpenDesign
+    from advisor.tui.screens.export.page import ExportView
+    from advisor.tui.screens.problems.view import ProblemsView
     from advisor.tui.widgets.cost_rows import CostView
 
 
@@ -35,7 +35,7 @@ class ViewSwitcher(ContentSwitcher):
 
     def preload_export(self) -> None:
         """Import the page at the end of the route in a thread, where that delays no key."""
-        load = partial(import_module, "advisor.tui.screens.export")
+        load = partial(import_module, "advisor.tui.screens.export.page")
         self._loader = self._loader or BackgroundSearch(
             lambda _: None, lambda: [self._work.thread_session.run_in_turn(load)]
         )
@@ -54,7 +54,7 @@ class ViewSwitcher(ContentSwitcher):
 
     def _build_view(self, name: str) -> ProblemsView | CostView | ExportView:
         if name == "problems":
-            from advisor.tui.screens.problems import ProblemsView
+            from advisor.tui.screens.problems.view import ProblemsView
 
             self.problems = ProblemsView(self._work, self._opening)
             return self.problems
@@ -62,7 +62,7 @@ class ViewSwitcher(ContentSwitcher):
             from advisor.tui.widgets.cost_rows import CostView
 
             return CostView(self._work.evaluation, self._opening)
-        from advisor.tui.screens.export import ExportView
+        from advisor.tui.screens.export.page import ExportView
 
         self.export = ExportView(self._work, self._opening)
         return self.export

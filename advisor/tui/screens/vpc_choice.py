@@ -30,6 +30,7 @@ from advisor.report.existing_vpc import (
 )
 from advisor.report.layout.text import format_count
 from advisor.tui import is_served_to_browser
+from advisor.tui.rendering.theme import ERROR, MUTED, TICKED, UNTICKED, WARNING
 from advisor.tui.screens.dialogs import (
     CANCEL_BINDING,
     Ask,
@@ -39,7 +40,6 @@ from advisor.tui.screens.dialogs import (
     FilterDialog,
 )
 from advisor.tui.screens.vpc_sources import VpcFiles, VpcLookup, VpcPaste, Vpcs
-from advisor.tui.theme import ERROR, MUTED, TICKED, UNTICKED, WARNING
 
 _TYPE: Final = DialogChoice("type", "t", "Type a CIDR or a VPC ID")
 _PASTE: Final = DialogChoice("paste", "p", "Paste AWS CLI output")

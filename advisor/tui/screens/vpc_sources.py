@@ -13,8 +13,8 @@ from advisor.actions.existing_vpc import fetch_vpcs, parse_vpcs, read_outputs
 from advisor.catalog import Catalog
 from advisor.formats.vpc.cli_output import CliOutput
 from advisor.formats.vpc.inventory import ExistingVpc
-from advisor.tui.background import BackgroundSearch, Finished, Result
 from advisor.tui.screens.dialogs import CANCEL_BINDING, Dialog, FormDialog
+from advisor.tui.threads.background import BackgroundSearch, Finished, Result
 from advisor.tui.widgets.requirement_rows import PathSuggester
 
 Vpcs = tuple[ExistingVpc, ...]

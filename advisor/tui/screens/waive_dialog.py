@@ -10,10 +10,10 @@ from pydantic import ValidationError
 from textual.widgets import Input
 
 from advisor.model.design import Waiver
-from advisor.model.validation_errors import explain_validation_error
+from advisor.model.documents.validation_errors import explain_validation_error
 from advisor.rules import Finding
+from advisor.tui.rendering.theme import ERROR
 from advisor.tui.screens.dialogs import FormDialog
-from advisor.tui.theme import ERROR
 
 _FIELDS: Final = {
     "reason": ("Reason", "why this finding is acceptable"),

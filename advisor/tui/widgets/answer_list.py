@@ -16,11 +16,11 @@ from textual.widgets.option_list import Option
 
 from advisor.actions.problem_order import ProblemKind
 from advisor.decisions.route import ROUTE
-from advisor.tui.answer_rows import AnswerMark, AnswerRow, Section
 from advisor.tui.messages import AnswerRowChosen
-from advisor.tui.problem_marks import PROBLEM_SYMBOLS
-from advisor.tui.theme import CURSOR, KEY, MUTED, WARNING
-from advisor.tui.wrapping import wrap_text
+from advisor.tui.questions.answer_rows import AnswerMark, AnswerRow, Section
+from advisor.tui.rendering.problem_marks import PROBLEM_SYMBOLS
+from advisor.tui.rendering.theme import CURSOR, KEY, MUTED, WARNING
+from advisor.tui.rendering.wrapping import wrap_text
 
 MARK_SYMBOLS: Final[Mapping[AnswerMark, tuple[str, str]]] = {
     AnswerMark.MISSING: ("✎", WARNING),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from textual.content import Content
 from textual.widgets import Static
 
-from advisor.tui.theme import FAINT, MUTED, WARNING
+from advisor.tui.rendering.theme import FAINT, MUTED, WARNING
 
 
 def build_banner(title: str, about: str = "") -> Static:

@@ -9,7 +9,7 @@ from typing import Final
 from rich.cells import cell_len
 from textual.content import Content
 
-from advisor.tui.wrapping import wrap_text
+from advisor.tui.rendering.wrapping import wrap_text
 
 Cells = Sequence[Content | str]
 

@@ -13,7 +13,7 @@ from textual.widgets import DataTable
 from advisor.report.layout.screen import Style
 from advisor.report.summary.comparison_rows import TableRow, draw_bars, mark_outcome
 from advisor.report.summary.comparison_table import ComparisonTable
-from advisor.tui.theme import ERROR, ONE_WAY, SUCCESS, WARNING
+from advisor.tui.rendering.theme import ERROR, ONE_WAY, SUCCESS, WARNING
 from advisor.tui.widgets.columns import wrap_lines
 
 _COLORS: Final = {Style.GOOD: SUCCESS, Style.WARNING: WARNING, Style.BAD: ERROR}

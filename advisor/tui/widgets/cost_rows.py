@@ -33,11 +33,11 @@ from advisor.tui.messages import JumpWanted
 from advisor.tui.picture import build_picture
 from advisor.tui.picture.layout import format_cost
 from advisor.tui.picture.rows import Row
-from advisor.tui.summary import align_right, misses_budget_at_high_spot_prices
-from advisor.tui.theme import CURSOR, MUTED, WARNING
+from advisor.tui.rendering.summary import align_right, misses_budget_at_high_spot_prices
+from advisor.tui.rendering.theme import CURSOR, MUTED, WARNING
+from advisor.tui.rendering.wrapping import wrap_text
 from advisor.tui.widgets.architecture import describe_for_pane
 from advisor.tui.widgets.row_page import PageRow, RowPage, build_heading
-from advisor.tui.wrapping import wrap_text
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext

@@ -12,7 +12,7 @@ from advisor.tui.decision.layout import DecisionLayout
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import TableLine
 from advisor.tui.messages import OptionClicked
-from advisor.tui.questions import QuestionKind, WizardQuestion
+from advisor.tui.questions.question import QuestionKind, WizardQuestion
 from advisor.tui.widgets.lines import LinesWidget
 
 if TYPE_CHECKING:

@@ -14,7 +14,7 @@ from textual.widgets import OptionList, Static
 from textual.widgets.option_list import Option
 
 from advisor.tui.messages import JumpWanted
-from advisor.tui.wrapping import cut_text
+from advisor.tui.rendering.wrapping import cut_text
 
 
 class ReadingList(OptionList):

@@ -9,7 +9,7 @@ from textual.binding import Binding, BindingType
 from textual.widgets import Input
 
 from advisor.tui.messages import TextEntered, Typing
-from advisor.tui.questions import WizardQuestion
+from advisor.tui.questions.question import WizardQuestion
 from advisor.tui.widgets.tab_digits import list_leaving_digits
 
 _NAVIGATION_KEYS: Final = frozenset("[]?/")

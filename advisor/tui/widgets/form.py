@@ -14,7 +14,7 @@ from textual.widget import Widget
 from textual.widgets import Checkbox, Input, RadioButton, RadioSet, Select, Static
 
 from advisor.errors import AdvisorError
-from advisor.tui.theme import CHOSEN, OPEN, TICKED, UNTICKED
+from advisor.tui.rendering.theme import CHOSEN, OPEN, TICKED, UNTICKED
 
 _NUMBER_CHARACTERS: Final = r"\$?[0-9,.]*"
 

@@ -9,9 +9,14 @@ from textual import events
 from textual.content import Content
 from textual.widget import Widget
 
-from advisor.tui.header_line import DesignStatus, HeaderFigures, render_figures, render_status
 from advisor.tui.messages import ViewChosen
-from advisor.tui.theme import MUTED
+from advisor.tui.rendering.header_line import (
+    DesignStatus,
+    HeaderFigures,
+    render_figures,
+    render_status,
+)
+from advisor.tui.rendering.theme import MUTED
 
 VIEWS: Final = {"decide": "Design", "problems": "Problems", "bill": "Cost", "export": "Export"}
 """Title of each view by ID."""

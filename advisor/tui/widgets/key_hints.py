@@ -10,7 +10,7 @@ from textual.app import ComposeResult
 from textual.content import Content
 from textual.widgets import Static
 
-from advisor.tui.theme import MUTED
+from advisor.tui.rendering.theme import MUTED
 from advisor.tui.widgets.main_button import MainButton
 
 _GAP: Final = "   "

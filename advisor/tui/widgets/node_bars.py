@@ -7,7 +7,7 @@ from typing import Final
 from textual.content import Content
 
 from advisor.sizing.node_split import NodeSplit, Shares
-from advisor.tui.theme import MUTED, WARNING
+from advisor.tui.rendering.theme import MUTED, WARNING
 from advisor.tui.widgets.columns import align_columns
 
 _PARTS: Final = (("█", "$text-primary"), ("▒", WARNING), ("#", MUTED), ("·", MUTED))

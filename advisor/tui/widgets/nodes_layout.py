@@ -14,11 +14,11 @@ from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import TableLine
 from advisor.tui.nodes import wording
 from advisor.tui.nodes.question import NodesQuestion, TypePreviews
-from advisor.tui.questions import WizardQuestion
-from advisor.tui.theme import CHOSEN, CURSOR, CURSOR_LINE, ERROR, MUTED, OPEN, RECOMMENDED
+from advisor.tui.questions.question import WizardQuestion
+from advisor.tui.rendering.theme import CHOSEN, CURSOR, CURSOR_LINE, ERROR, MUTED, OPEN, RECOMMENDED
+from advisor.tui.rendering.wrapping import count_fitting_texts, wrap_text
 from advisor.tui.widgets.columns import align_columns
 from advisor.tui.widgets.node_bars import render_bars
-from advisor.tui.wrapping import count_fitting_texts, wrap_text
 
 _BLANK: Final = TableLine(Content())
 _WIDE: Final = 88

@@ -15,15 +15,15 @@ from advisor.report.wording.totals import format_exclusions
 from advisor.scenarios import ScenarioId
 from advisor.tui.messages import PartChosen
 from advisor.tui.picture.targets import TARGET, highlight_target
-from advisor.tui.theme import CURSOR_LINE, ERROR, MUTED
+from advisor.tui.rendering.theme import CURSOR_LINE, ERROR, MUTED
 from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
 from advisor.tui.widgets.borders import set_border_subtitle, set_border_title
 
 if TYPE_CHECKING:
-    from advisor.plan.address_table import AddressTable
+    from advisor.plan.addresses.table import AddressTable
     from advisor.scenarios.outcomes import Impact
     from advisor.tui.displayed import Evaluation
-    from advisor.tui.field_lookup import QuestionLocation
+    from advisor.tui.questions.field_lookup import QuestionLocation
 
 _SUBJECTS: Final = {
     Step.CONTROL_PLANE: model.CONTROL_PLANE,
@@ -123,7 +123,10 @@ class PreviewPicture(ArchitecturePicture):
             self.redraw()
 
     def _draw_addresses(self) -> None:
-        from advisor.plan.address_table import TITLE, build_address_table  # not for the first paint
+        from advisor.plan.addresses.table import (  # not for the first paint
+            TITLE,
+            build_address_table,
+        )
         from advisor.tui.picture.addresses import LEGEND
 
         previewed = self._previewed

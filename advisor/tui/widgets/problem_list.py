@@ -19,9 +19,9 @@ from advisor.tui.decision.table import TableLine
 from advisor.tui.problems.details import render_summary
 from advisor.tui.problems.rows import ProblemRow
 from advisor.tui.problems.table import ProblemTable
-from advisor.tui.theme import FAINT, FRAME, MUTED
+from advisor.tui.rendering.theme import FAINT, FRAME, MUTED
+from advisor.tui.rendering.wrapping import fit_whole_sentences, wrap_text
 from advisor.tui.widgets.lines import LinesWidget
-from advisor.tui.wrapping import fit_whole_sentences, wrap_text
 
 _HEIGHT_WITH_LONG_SUMMARY: Final = 13
 _MAX_SUMMARY_HEIGHT: Final = 5

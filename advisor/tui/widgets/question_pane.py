@@ -14,21 +14,21 @@ from textual.content import Content
 from textual.widgets import Static
 
 from advisor.tui import messages
-from advisor.tui.answers import get_value_after_choice
 from advisor.tui.decision.frame import render_answer_status, render_question_title
 from advisor.tui.decision.key_labels import list_key_labels
 from advisor.tui.decision.state import DecisionState
-from advisor.tui.questions import QuestionKind, WizardQuestion
-from advisor.tui.route_screens import (
+from advisor.tui.questions.answers import get_value_after_choice
+from advisor.tui.questions.question import QuestionKind, WizardQuestion
+from advisor.tui.questions.route_screens import (
     find_next_row,
     find_next_screen,
     find_screen,
 )
-from advisor.tui.theme import MUTED
+from advisor.tui.rendering.theme import MUTED
+from advisor.tui.rendering.wrapping import fit_whole_phrases
 from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.borders import set_border_subtitle, set_border_title
 from advisor.tui.widgets.decision_text import DecisionText
-from advisor.tui.wrapping import fit_whole_phrases
 
 if TYPE_CHECKING:
     from advisor.tui.widgets.entry_input import EntryInput

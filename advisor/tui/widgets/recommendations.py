@@ -26,9 +26,9 @@ from advisor.report.new_design import (
 )
 from advisor.report.wording.controls import describe_regulated_cost
 from advisor.report.wording.scenarios import describe_result, name_failure
-from advisor.tui.background import BackgroundSearch, Finished, Result
-from advisor.tui.theme import MUTED, WARNING
-from advisor.tui.timers import call_after
+from advisor.tui.rendering.theme import MUTED, WARNING
+from advisor.tui.threads.background import BackgroundSearch, Finished, Result
+from advisor.tui.threads.timers import call_after
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.columns import wrap_columns
 from advisor.tui.widgets.suggestions import SuggestionPane

@@ -9,7 +9,16 @@ from typing import Final
 from textual.suggester import Suggester
 
 from advisor.errors import AdvisorError
-from advisor.model.need_form import AnyOf, FormNeed, Number, OneOf, Region, Row, Scenarios, Switch
+from advisor.model.needs.need_form import (
+    AnyOf,
+    FormNeed,
+    Number,
+    OneOf,
+    Region,
+    Row,
+    Scenarios,
+    Switch,
+)
 from advisor.tui.path_completion import complete_common_prefix, list_path_completions
 from advisor.tui.widgets.form import (
     CheckField,

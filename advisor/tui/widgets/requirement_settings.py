@@ -14,11 +14,11 @@ from advisor.actions.new_design import (
     parse_vpc,
 )
 from advisor.catalog import Catalog
-from advisor.decisions.need import Need, Parts
-from advisor.decisions.needs import NEEDS
-from advisor.model import first_needs
+from advisor.decisions.needs.declarations import NEEDS
+from advisor.decisions.needs.need import Need, Parts
 from advisor.model.design import Design
-from advisor.model.need_form import AnyOf, FormNeed, OneOf, Scenarios
+from advisor.model.needs import first_needs
+from advisor.model.needs.need_form import AnyOf, FormNeed, OneOf, Scenarios
 from advisor.model.vocabulary import ScenarioId, Tool
 from advisor.scenarios import load_scenarios
 from advisor.tui.widgets.form import FormRow, TextField

@@ -15,7 +15,7 @@ from textual.message import Message
 from textual.widgets import Checkbox, Input, RadioSet, Select, Static
 
 from advisor.errors import AdvisorError
-from advisor.model import first_needs
+from advisor.model.needs import first_needs
 from advisor.model.vocabulary import Framework, Tool
 from advisor.tui.widgets.form import (
     CheckField,
@@ -246,7 +246,7 @@ class RequirementsForm(Vertical):
         network.overrule_first(is_overruled=is_regulated)
 
     def _follow_steady_demand_box(self) -> None:
-        from advisor.decisions.needs import DEFAULT_PEAK_FACTOR
+        from advisor.decisions.needs.declarations import DEFAULT_PEAK_FACTOR
         from advisor.plan.resources import HOURS_PER_WEEK
 
         is_steady = self._get_field(_STEADY_DEMAND, CheckField).value

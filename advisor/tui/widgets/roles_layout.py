@@ -6,13 +6,13 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.model.arns import parse_iam_arn
-from advisor.model.company import RoleAccess
+from advisor.model.sections.company import RoleAccess
+from advisor.model.values.arns import parse_iam_arn
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import TableLine
-from advisor.tui.questions import WizardQuestion
-from advisor.tui.theme import CURSOR, CURSOR_LINE, ERROR, KEY, MUTED
-from advisor.tui.wrapping import wrap_text
+from advisor.tui.questions.question import WizardQuestion
+from advisor.tui.rendering.theme import CURSOR, CURSOR_LINE, ERROR, KEY, MUTED
+from advisor.tui.rendering.wrapping import wrap_text
 
 _HEADINGS: Final = ("Role", "Account", "Access", "Namespaces")
 _GAP: Final = "  "

@@ -12,14 +12,14 @@ from textual.content import Content
 from textual.geometry import Region
 from textual.widgets import OptionList, Static
 
-from advisor.tui.summary import align_right
-from advisor.tui.theme import CURSOR, MUTED
+from advisor.tui.rendering.summary import align_right
+from advisor.tui.rendering.theme import CURSOR, MUTED
+from advisor.tui.rendering.wrapping import wrap_text
 from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
 from advisor.tui.widgets.detail_list import ReadingList
 from advisor.tui.widgets.scroll_pane import ScrollPane
 from advisor.tui.widgets.source_view import SourceView
 from advisor.tui.widgets.summary import SummaryPane
-from advisor.tui.wrapping import wrap_text
 
 if TYPE_CHECKING:
     from advisor.tui.displayed import Evaluation

@@ -20,8 +20,8 @@ from advisor.report.wording.scenarios import (
     name_failure,
 )
 from advisor.scenarios import Outcome, ScenarioResult
-from advisor.tui.outcomes import OUTCOME_SYMBOLS, render_outcome
-from advisor.tui.theme import MUTED, WARNING
+from advisor.tui.rendering.outcomes import OUTCOME_SYMBOLS, render_outcome
+from advisor.tui.rendering.theme import MUTED, WARNING
 from advisor.tui.widgets.detail_list import DetailRow, build_heading_row, pad_or_truncate
 
 if TYPE_CHECKING:

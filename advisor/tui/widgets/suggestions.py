@@ -30,11 +30,11 @@ from advisor.report.new_design import (
 from advisor.report.wording.designs import describe_excess
 from advisor.report.wording.totals import format_total
 from advisor.tui.base_app import BaseApp
-from advisor.tui.summary import render_summary_line
-from advisor.tui.theme import ERROR, MUTED, SUCCESS, WARNING
+from advisor.tui.rendering.summary import render_summary_line
+from advisor.tui.rendering.theme import ERROR, MUTED, SUCCESS, WARNING
+from advisor.tui.rendering.wrapping import fit_with_mark
 from advisor.tui.widgets.columns import Cells, align_columns, wrap_columns
 from advisor.tui.widgets.detail_list import ReadingList
-from advisor.tui.wrapping import fit_with_mark
 
 _HEADER: Final[Cells] = ("Design", "Per month", "How it differs", "Nodes")
 _MAX_OPEN_NEED_LINES: Final = 3

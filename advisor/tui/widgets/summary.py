@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final
 from textual.content import Content
 from textual.geometry import Size
 
-from advisor.tui.summary import render_summary
+from advisor.tui.rendering.summary import render_summary
 from advisor.tui.widgets.lines import LinesWidget
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from advisor.tui.navigation import DECIDE
+from advisor.tui.questions.navigation import DECIDE
 from advisor.tui.widgets.frame import VIEW_KEYS
 
 MAX_PAUSE_SECONDS: Final = 1.5

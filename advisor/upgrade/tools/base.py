@@ -26,8 +26,8 @@ from advisor.formats.input_files import InputFile
 from advisor.formats.steps.step import Step
 from advisor.formats.terraform.root_commands import TerraformRoot
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.text import printable
 from advisor.upgrade.addons import has_known_builds
 from advisor.upgrade.evidence import Documents, Place

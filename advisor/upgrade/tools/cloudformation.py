@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, EKS_CLUSTER, NODEGROUP
 from advisor.formats.aws.resources import AwsResource
-from advisor.formats.aws.writing.stack_steps import CLUSTER_STACK, Stack, look_up_stack
+from advisor.formats.aws.writing.stacks.steps import CLUSTER_STACK, Stack, look_up_stack
 from advisor.formats.cloudformation.planner.template_update import (
     plan_template_edit,
     replaces_own_instances,

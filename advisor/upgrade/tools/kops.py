@@ -22,7 +22,7 @@ from advisor.formats.steps.calls import (
 )
 from advisor.formats.steps.step import Consent, Prose, Step
 from advisor.formats.yaml.merge import DocumentEdit
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import ApiDns
 from advisor.upgrade.evidence import Documents, find_path_in_documents
 from advisor.upgrade.inventory import Component, ComponentKind, list_design_addons

@@ -9,8 +9,8 @@ from typing import Any, Final
 
 from advisor.changes import Loss
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.stack_steps import Stack
-from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.aws.writing.stacks.steps import Stack
+from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.cloudformation.planner.template_update import plan_exported_update
 from advisor.formats.cloudformation.self_managed import build_template
 from advisor.formats.cloudformation.tags import ALARM_TOPIC

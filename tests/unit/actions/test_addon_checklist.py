@@ -12,7 +12,7 @@ from advisor.addons.target import infer_target
 from advisor.catalog import bundled
 from advisor.evaluate import evaluate
 from advisor.explore.platforms import apply_decision
-from advisor.model.team_addons import TEAM, list_team_addons
+from advisor.model.queries.team_addons import TEAM, list_team_addons
 from advisor.model.vocabulary import Tool
 from advisor.recommend.needs import DesignRequirements
 from advisor.rules import RuleBook

@@ -6,7 +6,7 @@ from advisor import presets
 from advisor.catalog.snapshot import bundled
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import export
-from advisor.tui.placeholders import list_placeholders
+from advisor.tui.editing.placeholders import list_placeholders
 from tests.support.exported_folders import answer_preset
 from tests.unit.recommend.sessions import get_context
 

@@ -15,6 +15,7 @@ from advisor.actions.export_history.changes import ExportChanges, FieldChange, r
 from advisor.actions.export_history.record import ExportRecord, parse_record, serialize_record
 from advisor.catalog import bundled
 from advisor.changes import Loss, LossKind
+from advisor.changes.update_behavior import FieldUpdate, UpdateBehavior
 from advisor.errors import AdvisorError
 from advisor.formats.exporting.result import Export
 from advisor.formats.input_files import DESIGN_FILE
@@ -22,13 +23,13 @@ from advisor.formats.steps.lines import Command
 from advisor.model import paths
 from advisor.model.derived_fields import record_estimates, record_given_fields, update_origin
 from advisor.model.design import UNREAD_SWITCHES
-from advisor.model.document import read_design, write_design
-from advisor.model.folder_design import (
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.documents.folder_design import (
     NOT_DEPLOYED,
     convert_to_folder_design,
     list_different_fields,
 )
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.recommend.main_answers import compare_main_answers
 from advisor.report.changes.export_changes import (
     describe_changed_files,
@@ -43,7 +44,6 @@ from advisor.report.layout.screen import Screen
 from advisor.session import Session
 from advisor.store.files import compute_digest
 from advisor.store.output_folder import OutputFile, Replace, WrittenFolder
-from advisor.update_behavior import FieldUpdate, UpdateBehavior
 from tests.support.field_edits import list_edits
 from tests.unit.recommend.sessions import get_context
 

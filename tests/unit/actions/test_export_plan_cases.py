@@ -8,9 +8,9 @@ from advisor import presets
 from advisor.actions.export import plan
 from advisor.actions.export.design import ExportResult
 from advisor.actions.export.file_effects import Count, FileEffects, describe_file_effects
+from advisor.changes.update_behavior.classification import classify_field
 from advisor.formats.writing import Export
 from advisor.model import paths
-from advisor.update_behavior.classification import classify_field
 
 ERRORS = (SimpleNamespace(rule="NET-046", elements=()),)
 

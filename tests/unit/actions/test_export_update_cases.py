@@ -25,6 +25,7 @@ from advisor.actions.loading.exported_files import _add_creator_entry
 from advisor.actions.loading.load import load_design_or_files
 from advisor.actions.step_scripts import ScriptSource
 from advisor.catalog import bundled
+from advisor.changes.update_behavior import UpdateBehavior, classify_field
 from advisor.formats import writing
 from advisor.formats.exporting.result import Export
 from advisor.formats.input_files import DESIGN_FILE
@@ -32,11 +33,10 @@ from advisor.formats.steps.calls import call_program
 from advisor.formats.steps.step import Procedure, Step
 from advisor.inputs import InputOptions
 from advisor.model import paths
-from advisor.model.declarations import Declarations, DeclaredAccessEntry
 from advisor.model.derived_fields import update_origin
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.sections.declarations import Declarations, DeclaredAccessEntry
 from advisor.store.output_folder import RECORD
-from advisor.update_behavior import UpdateBehavior, classify_field
 from tests.contract.test_added_zone import AUTO_MODE, A, B, C, build
 from tests.support.existing_clusters import EKSCTL, KOPS, TERRAFORM
 from tests.support.exported_folders import answer_preset

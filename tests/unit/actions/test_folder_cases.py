@@ -24,10 +24,10 @@ from advisor.formats.steps.plugin_lines import convert_lines
 from advisor.inputs.access import DiskAccess
 from advisor.inputs.exported_folder import read_exported_folder
 from advisor.model import paths
-from advisor.model.declarations import Declarations
 from advisor.model.derived_fields import has_derived_architecture, update_origin
-from advisor.model.folder_design import convert_to_folder_design
-from advisor.model.source_location import SourceLocation
+from advisor.model.documents.folder_design import convert_to_folder_design
+from advisor.model.sections.declarations import Declarations
+from advisor.model.sections.source_location import SourceLocation
 from advisor.report.changes.node_offers import format_derivation, format_kept_nodes
 from advisor.report.changes.upgrade_notice import build_step_notice
 from advisor.report.layout.screen import Screen

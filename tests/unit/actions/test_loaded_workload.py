@@ -11,9 +11,9 @@ from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.exported_objects import join_export
 from advisor.in_cluster.load_balancers import list_load_balancers
 from advisor.model import paths
-from advisor.model.document import read_design, write_design
-from advisor.model.ingress_traffic import list_priced_groups
-from advisor.plan.ingress import plan_ingress_resources
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.queries.ingress_traffic import list_priced_groups
+from advisor.plan.components.ingress import plan_ingress_resources
 from advisor.plan.resources import ResourceKind
 from advisor.recommend.stages.node_platform import choose_by_demand
 from tests.support.node_pools import collect

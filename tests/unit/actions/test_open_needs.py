@@ -11,8 +11,8 @@ import yaml
 from advisor import api
 from advisor.actions import open_needs
 from advisor.actions.open_needs import merge_open_needs
-from advisor.cli.propose import propose
-from advisor.model.open_needs import OpenNeed, OpenNeedKind
+from advisor.cli.creating.propose import propose
+from advisor.model.needs.open_needs import OpenNeed, OpenNeedKind
 from advisor.report.wording.open_needs import describe_open_needs, open_needs_data
 from tests.support.open_needs import build_deployment, write_unmodeled_workload
 from tests.unit.recommend.sessions import get_context

@@ -16,8 +16,8 @@ from advisor.actions.opened.cluster import FilesChangedError, OpenedCluster
 from advisor.actions.opened.reading import Reading
 from advisor.errors import AdvisorError
 from advisor.inputs import InputOptions
-from advisor.model.baseline import read_baseline
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.baseline import read_baseline
+from advisor.model.documents.document import read_design, write_design
 from advisor.session import Session
 from advisor.store.designs import DesignStore
 from tests.support.dates import TODAY

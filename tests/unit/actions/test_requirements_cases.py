@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from advisor.actions.requirements import convert_needs, load_workload
-from advisor.decisions.needs import parse_needs
+from advisor.decisions.needs.declarations import parse_needs
 from advisor.errors import AdvisorError
 from advisor.recommend.needs import PodRequests
 from tests.unit.recommend.sessions import get_context

@@ -15,7 +15,7 @@ from advisor.errors import AdvisorError
 from advisor.formats.writing import targets
 from advisor.model import paths
 from advisor.model.vocabulary import Tool
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
 
 

@@ -18,10 +18,10 @@ from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.setup import Setup
-from advisor.recommend.answers import get_question
-from advisor.recommend.given import read_given
-from advisor.recommend.patches import build_patch
-from advisor.recommend.starting_design import build_starting_design
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.answers.given import read_given
+from advisor.recommend.answers.patches import build_patch
+from advisor.recommend.derivation.starting_design import build_starting_design
 
 CATALOG = bundled()
 EKS, KOPS = "eks-standard", "ha-kops"

@@ -22,8 +22,8 @@ from advisor.catalog import bundled
 from advisor.formats.coverage import patterns
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
-from advisor.plan.endpoints import list_required_endpoints
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.plan.network.endpoints import list_required_endpoints
 from tests.support.addon_designs import draw_clusters, fill_placeholders, list_manifests
 from tests.support.design_corpus import designs
 

@@ -5,8 +5,8 @@ import pytest
 from advisor import api
 from advisor.formats.writing import export
 from advisor.in_cluster.karpenter_values import read_karpenter_values
-from advisor.model.assumed_fields import knowledge
-from advisor.plan.node_repair import repairs_all_nodes
+from advisor.model.imported.assumed_fields import knowledge
+from advisor.plan.nodes.node_repair import repairs_all_nodes
 from tests.support.exported_folders import (
     answer_preset,
     list_text,

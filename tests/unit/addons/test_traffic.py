@@ -10,7 +10,7 @@ from advisor.catalog import bundled
 from advisor.formats.coverage import State
 from advisor.formats.writing import coverage_of, targets
 from advisor.model import paths
-from advisor.plan.ingress import plan_ingress_resources
+from advisor.plan.components.ingress import plan_ingress_resources
 from tests.unit.addons.test_resolution import ANNOTATION, get_manifest, install
 
 ENVOY, CILIUM = "gateway-api-envoy", "gateway-api-cilium"

@@ -32,7 +32,7 @@ from advisor.availability import (
     quorum,
 )
 from advisor.plan.layout import count_per_zone
-from advisor.plan.node_groups import NodeGroup
+from advisor.plan.nodes.node_groups import NodeGroup
 
 BUNDLED = Parameters.bundled()
 NODE_VCPU = 4.0

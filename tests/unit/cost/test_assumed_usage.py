@@ -5,7 +5,7 @@ import pytest
 from advisor import api, presets
 from advisor.cost.charges import Charge
 from advisor.model import paths
-from advisor.plan.usage import USAGE_FIELDS, get_usage
+from advisor.plan.traffic.usage import USAGE_FIELDS, get_usage
 
 CONTEXT = api.Context.create()
 CONFIG = """

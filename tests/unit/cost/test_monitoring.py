@@ -9,8 +9,8 @@ from advisor.cost.assumed_usage import estimate_idle_usage, split_assumed_usage
 from advisor.cost.charges import METRIC_CHARGES
 from advisor.cost.excluded_charges import list_excluded_charges
 from advisor.evaluate import evaluate
-from advisor.plan.monitoring import measure_monitored_size
-from advisor.recommend.cost_change import compute_cost_change
+from advisor.plan.components.monitoring import measure_monitored_size
+from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.report.summary.comparison_costs import build_caveat_rows
 from advisor.report.summary.total_caveats import describe_manual_charges
 from advisor.report.summary.trade_offs import describe_cost_change
@@ -22,7 +22,7 @@ from advisor.report.wording.totals import (
     serialize_assumed_usage,
     total_data,
 )
-from advisor.tui.summary import render_requirements, render_summary, render_summary_line
+from advisor.tui.rendering.summary import render_requirements, render_summary, render_summary_line
 from tests.support.dates import TODAY
 from tests.support.tables import EKS, build_design, named_cases, sizes
 from tests.unit.evaluations import no_rules

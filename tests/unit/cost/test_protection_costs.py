@@ -9,8 +9,9 @@ from advisor.catalog import bundled
 from advisor.cost import bill
 from advisor.cost.assumed_usage import is_line_assumed
 from advisor.cost.cost_drivers import find_cost_driver_field
-from advisor.model import paths, protections
-from advisor.plan.protections import estimate_requests
+from advisor.model import paths
+from advisor.model.queries import protections
+from advisor.plan.components.protections import estimate_requests
 from advisor.plan.resources import Meter, ResourceKind, Resources, WebAclSize
 from tests.support.dates import TODAY
 

@@ -15,8 +15,8 @@ from advisor.cost.outlook import CostOutlook, build_cost_outlook
 from advisor.decisions import label
 from advisor.errors import DesignError
 from advisor.evaluate import Evaluation
-from advisor.model.document import read_design
-from advisor.model.infrastructure import list_purchase_shares
+from advisor.model.documents.document import read_design
+from advisor.model.sections.infrastructure import list_purchase_shares
 from advisor.model.vocabulary import Purchase
 from advisor.report.cost.outlook import list_outlook_notes, outlook_data
 from tests.support.dates import TODAY

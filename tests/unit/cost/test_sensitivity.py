@@ -17,7 +17,7 @@ from advisor.cost.control_planes import (
 from advisor.cost.outlook import EndpointSavings, estimate_endpoint_savings
 from advisor.cost.sensitivity import AssumptionSensitivity, rank_assumptions_by_cost_impact
 from advisor.model.design import Workload
-from advisor.plan.workloads import SIZES, apply_workload_profile
+from advisor.plan.pods.workloads import SIZES, apply_workload_profile
 from advisor.report.cost.changes import assumptions_data, assumptions_text, sensitivity_chart_text
 from advisor.report.cost.outlook import control_planes_data, control_planes_text
 from tests.support.dates import TODAY

@@ -3,7 +3,7 @@
 import pytest
 
 from advisor import decisions, presets
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 
 
 @pytest.mark.parametrize(

@@ -6,18 +6,18 @@ from hypothesis import strategies as st
 
 from advisor import decisions, presets
 from advisor.catalog import bundled
-from advisor.decisions.company import (
+from advisor.decisions.company_notation import format_roles, format_tags, parse_roles, parse_tags
+from advisor.decisions.lookup.typed_values import parse_file_value
+from advisor.decisions.questions.company import (
     ROLES,
     TAGS,
     describe_changed_entries,
     list_missing_oidc_questions,
 )
-from advisor.decisions.company_notation import format_roles, format_tags, parse_roles, parse_tags
-from advisor.decisions.typed_values import parse_file_value
 from advisor.errors import AdvisorError
 from advisor.model import paths
-from advisor.model.company import COMPANY_FIELDS
-from advisor.model.tags import find_tag_problem
+from advisor.model.sections.company import COMPANY_FIELDS
+from advisor.model.values.tags import find_tag_problem
 
 DESIGN = presets.load("eks-standard")
 ARN = "arn:aws:iam::111122223333:role/dev"

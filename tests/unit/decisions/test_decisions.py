@@ -22,7 +22,7 @@ from advisor.errors import NotFoundError
 from advisor.evaluate import evaluate
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.infrastructure import Subnet
+from advisor.model.sections.infrastructure import Subnet
 from advisor.model.vocabulary import (
     ApiDns,
     Cni,

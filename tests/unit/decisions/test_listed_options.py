@@ -5,11 +5,11 @@ import pytest
 from advisor import api, decisions, presets
 from advisor.actions.recommend import fix_answers
 from advisor.decisions import Input
+from advisor.decisions.lookup.typed_values import format_answer, parse_file_value
 from advisor.decisions.offers import list_wizard_decisions
-from advisor.decisions.typed_values import format_answer, parse_file_value
 from advisor.errors import AdvisorError
 from advisor.model.changes import apply_changes
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
 
 

@@ -12,15 +12,15 @@ from itertools import product
 import pytest
 
 from advisor import decisions
-from advisor.decisions.zone_count import choose_zones
+from advisor.decisions.questions.zone_count import choose_zones
 from advisor.model import paths
-from advisor.plan.simulation import (
+from advisor.plan.placement.simulation import (
     CONFIRMING_ORDERS,
     grow_until_scheduled,
     list_size_checks,
     simulate_design,
 )
-from advisor.recommend.preferences import build_preference_facts, list_preferences
+from advisor.recommend.ranking.preferences import build_preference_facts, list_preferences
 from advisor.rules import Severity
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose, write_manifests

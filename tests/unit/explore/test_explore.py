@@ -34,7 +34,7 @@ from advisor.explore.search import list_error_and_warning_rules
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import NatMode
-from advisor.plan.other_regions import plan_all_regions
+from advisor.plan.regions.other_regions import plan_all_regions
 from advisor.plan.resources import ResourceKind
 from advisor.rules import RuleBook
 from advisor.rules.packs import read_pack

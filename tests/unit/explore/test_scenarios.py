@@ -11,15 +11,15 @@ from advisor.explore import SearchResult, find_cheapest_without_regression
 from advisor.explore.by_platform import PlatformFront
 from advisor.explore.search import is_safe_saving
 from advisor.model import paths
-from advisor.model.shapes import PodShape
+from advisor.model.sections.shapes import PodShape
 from advisor.model.vocabulary import ScenarioId, Tool
-from advisor.recommend.proposals import propose
+from advisor.recommend.proposals.proposing import propose
 from advisor.report.search.proposals import describe_outcome
 from advisor.report.search.scenario_matrix import build_scenario_matrix, format_outcome
 from advisor.scenarios import list_regressions
 from advisor.sizing.counts import resize_node_groups
 from tests.unit.explore.test_explore import by
-from tests.unit.recommend.test_proposals import wishes
+from tests.unit.recommend.proposals.test_proposals import wishes
 
 pytestmark = pytest.mark.slow
 

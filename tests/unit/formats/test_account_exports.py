@@ -16,10 +16,11 @@ import advisor
 from advisor.addons.addon import Installation
 from advisor.addons.tags import escape_efs_tags, select_tags_for_unquoted_flag
 from advisor.catalog import bundled
+from advisor.changes.update_behavior import UpdateBehavior, classify_field
 from advisor.formats import eksctl, kops
-from advisor.formats.aws.writing.account import add_to_resources, render_stack_file
-from advisor.formats.aws.writing.auto_mode_tags import list_tag_statements
-from advisor.formats.aws.writing.stack_template import MAX_INLINE_BYTES, CloudFormationTemplate
+from advisor.formats.aws.writing.nodes.auto_mode_tags import list_tag_statements
+from advisor.formats.aws.writing.stacks.account import add_to_resources, render_stack_file
+from advisor.formats.aws.writing.stacks.template import MAX_INLINE_BYTES, CloudFormationTemplate
 from advisor.formats.bundle.account import (
     add_tag_change,
     assess_account,
@@ -41,9 +42,8 @@ from advisor.formats.terraform.hcl.writer import render_file, resource_block
 from advisor.formats.terraform.writing.account import add_account_settings, build_tag_locals
 from advisor.formats.writing import Export, export
 from advisor.model import paths
-from advisor.model.company import Account
-from advisor.model.document import read_design
-from advisor.update_behavior import UpdateBehavior, classify_field
+from advisor.model.documents.document import read_design
+from advisor.model.sections.company import Account
 from tests.support.account_designs import (
     ACCOUNT_ID,
     BOUNDARY,

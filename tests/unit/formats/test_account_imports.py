@@ -33,9 +33,9 @@ from advisor.formats.terraform.editing.patch import patch_files
 from advisor.formats.writing import export
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model import paths
-from advisor.model.company import Account
 from advisor.model.design import Design
-from advisor.model.tags import MOST_TAGS
+from advisor.model.sections.company import Account
+from advisor.model.values.tags import MOST_TAGS
 from tests.support.account_designs import (
     ACCOUNT_ID,
     BOUNDARY,

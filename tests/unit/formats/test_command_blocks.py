@@ -4,7 +4,7 @@ import subprocess
 
 import pytest
 
-from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.calls import call_program
 from advisor.formats.steps.command_blocks import format_block, format_steps

@@ -11,7 +11,7 @@ from advisor.formats.aws.api_server_calls import find_listener
 from advisor.formats.aws.declarations.addon_schemas import is_addon_version_offered
 from advisor.formats.importing.kubelet_checks import check_kubelet_settings
 from advisor.formats.importing.value_formats import load_value_rules
-from advisor.model.declarations import Installer
+from advisor.model.sections.declarations import Installer
 from tests.support.component_values import (
     KUBELET_COMBINATIONS,
     VALID_KUBELET,

@@ -3,7 +3,7 @@
 import pytest
 
 from advisor.formats.editing.design_text import edit_design_text
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 
 TEXT = """\
 name: shop

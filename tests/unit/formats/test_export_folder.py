@@ -14,7 +14,7 @@ from advisor.formats.bundle.install_script import ADDONS_WITH_REMOVAL_STEPS
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import export
 from advisor.model import paths
-from advisor.model.labels import SYSTEM_LABEL
+from advisor.model.values.labels import SYSTEM_LABEL
 from tests.support.exported_folders import answer_preset, read_values
 
 

@@ -34,7 +34,7 @@ from advisor.formats.exporting.folder import list_manual_steps
 from advisor.formats.exporting.history import History
 from advisor.formats.kops.capabilities import uses_external_dns
 from advisor.formats.terraform.writing.instructions import describe_deployment
-from advisor.plan.failover import TrafficSwitch, plan_failover
+from advisor.plan.regions.failover import TrafficSwitch, plan_failover
 from advisor.resources import find_bundled_directory
 from tests.support.exported_folders import list_text, read_values
 from tests.support.two_regions import (

@@ -9,9 +9,9 @@ from advisor.catalog import bundled
 from advisor.formats.importer import import_file
 from advisor.formats.writing import export
 from advisor.model import paths
-from advisor.plan.network import PARTS
+from advisor.plan.network.vpc_resources import PARTS
 from advisor.plan.resources import ResourceKind
-from advisor.recommend.existing_vpc import move_into_vpc
+from advisor.recommend.edits.existing_vpc import move_into_vpc
 from tests.support import tables
 from tests.support.pod_subnet_designs import TARGETS, build_design, list_texts
 from tests.support.vpc_replies import build_replies, save_replies

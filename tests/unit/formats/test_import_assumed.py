@@ -11,14 +11,14 @@ from advisor.catalog import bundled
 from advisor.evaluate import Evaluation, evaluate, get_rule_facts
 from advisor.formats import importer
 from advisor.model import paths
-from advisor.model.assumed_fields import (
+from advisor.model.design import Design
+from advisor.model.documents.document import edit_document, read_design, write_design
+from advisor.model.imported.assumed_fields import (
     is_assumed,
     is_path_prefix,
     remove_answered_fields,
     split_field_path,
 )
-from advisor.model.design import Design
-from advisor.model.document import edit_document, read_design, write_design
 from advisor.report.cost.estimate import bill_text
 from advisor.report.rule_explanation import RuleVerdict, explain
 from advisor.report.wording.findings import findings_data

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from advisor.catalog.snapshot import bundled
 from advisor.formats import importer
 from advisor.formats.reader_context import reserve_unique_name, slugify_name
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 
 
 @given(st.lists(st.text(alphabet="aB7-_é.", max_size=80), max_size=8))

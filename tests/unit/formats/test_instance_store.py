@@ -7,7 +7,7 @@ import yaml
 
 from advisor import api, presets
 from advisor.formats.aws.reading.launch_settings import find_instance_store_use
-from advisor.formats.aws.writing import user_data
+from advisor.formats.aws.writing.nodes import user_data
 from advisor.model import paths
 from tests.support.tables import named_cases
 

@@ -11,7 +11,7 @@ from advisor.formats.objects.fields import UNKNOWN
 from advisor.formats.workloads.node_pools import read_node_pool
 from advisor.formats.writing import coverage_of
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 from tests.support.field_edits import build_cluster
 from tests.support.node_pools import (
     CLUSTER,

@@ -10,7 +10,7 @@ import pytest
 
 from advisor import decisions, presets
 from advisor.catalog import bundled
-from advisor.cli.dialogue import print_manual_answers
+from advisor.cli.creating.dialogue import print_manual_answers
 from advisor.decisions import Decision
 from advisor.evaluate import evaluate
 from advisor.formats.answer_setup import assess_setup
@@ -19,9 +19,9 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.setup import Setup
 from advisor.recommend import OptionRow
-from advisor.recommend.answers import get_question
-from advisor.recommend.option_setup import add_setup, is_platform_question
-from advisor.recommend.patches import apply_patch, build_patch
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.answers.patches import apply_patch, build_patch
+from advisor.recommend.options.setup import add_setup, is_platform_question
 from advisor.report.wording.effects import describe_option
 from advisor.report.wording.setup import explain_setup
 from advisor.rules import RuleBook

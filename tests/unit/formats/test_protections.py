@@ -14,10 +14,10 @@ from advisor.formats.coverage import State
 from advisor.formats.importer import import_file
 from advisor.formats.steps.lines import Command
 from advisor.formats.writing import coverage_of, export
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.paths import get
-from advisor.model.protections import WAF_RULE_GROUPS, combine_protections
-from advisor.plan.endpoints import list_required_endpoints
+from advisor.model.queries.protections import WAF_RULE_GROUPS, combine_protections
+from advisor.plan.network.endpoints import list_required_endpoints
 from tests.support.eksctl_changes import AUTO_MODE
 from tests.support.exported_folders import ExportedFolder, answer_preset, list_text, read_values
 from tests.support.protected_designs import (

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from advisor.formats import importer
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.rules.executable import UNREAD_VALUES
 from tests.rules.rule_file import catalog, findings, single_rule_book, whole_book
 

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from advisor.formats.workloads import WorkloadTotals, calculate_workload_totals
-from advisor.plan.simulation import Method
+from advisor.plan.placement.simulation import Method
 from advisor.report.failures.rescheduling import format_drains
 from advisor.report.layout.screen import Screen
 from advisor.scheduling import BlockedEviction, PodSet

@@ -14,7 +14,7 @@ from advisor.formats.workloads import WorkloadTotals, calculate_workload_totals
 from advisor.formats.workloads.collector import ObjectCollector
 from advisor.formats.workloads.merging import merge_shapes
 from advisor.formats.workloads.totals import compute_totals
-from advisor.model.shapes import PodShape
+from advisor.model.sections.shapes import PodShape
 from tests.support.manifests import budget, container, deployment, resource
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"

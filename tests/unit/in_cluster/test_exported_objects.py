@@ -11,13 +11,13 @@ from advisor import api, presets
 from advisor.actions.loading.workload import apply_workload
 from advisor.actions.manifest_needs import iter_manifest_needs
 from advisor.catalog import bundled
-from advisor.cli.export import export
+from advisor.cli.sharing.export import export
 from advisor.formats.objects.fields import UNKNOWN
 from advisor.formats.workloads.totals import compute_totals
 from advisor.in_cluster.checked_objects import CheckedObjects
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.model import paths
-from advisor.model.document import write_design
+from advisor.model.documents.document import write_design
 from advisor.recommend.context import DerivationContext
 from advisor.report.wording.scheduling import describe_verdict
 from tests.support.node_pools import collect

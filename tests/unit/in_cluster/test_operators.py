@@ -13,7 +13,7 @@ from advisor.formats.workloads.totals import compute_totals
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.findings import find_problems
 from advisor.model import paths
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 from tests.support.node_pools import collect, read_inventory
 from tests.unit.in_cluster.test_checks import import_cluster
 from tests.unit.in_cluster.test_targets import build, find, ingress, pods, scaler

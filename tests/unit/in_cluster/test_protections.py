@@ -9,7 +9,7 @@ from advisor.formats.objects.fields import UNKNOWN
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.design_fields import fill_design
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 from tests.support.node_pools import read_inventory
 from tests.support.protected_designs import ACCESS_LOGS, DELETION_PROTECTION, choose_ingress
 from tests.support.tables import EKSCTL, build_design, named_cases

@@ -11,7 +11,7 @@ from advisor.in_cluster.design_fields import fill_design
 from advisor.in_cluster.exported_objects import join_export
 from advisor.in_cluster.findings import find_problems
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 from tests.support.node_pools import collect, read_inventory
 from tests.unit.in_cluster.test_checks import import_cluster
 

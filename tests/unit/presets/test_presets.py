@@ -20,7 +20,7 @@ from advisor.model.vocabulary import (
     PoolKind,
     Tool,
 )
-from advisor.plan.node_groups import follows_pods
+from advisor.plan.nodes.node_groups import follows_pods
 
 TALK: Final = ("2016-single-master", "2016-true-ha", "2018-kops", "2018-eks")
 TODAY: Final = ("dev", "ha-kops", "eks-standard", "eks-auto", "eks-private", "spot-saver")

@@ -12,12 +12,12 @@ from advisor.model import paths
 from advisor.model.derived_fields import record_given_fields, record_held_fields
 from advisor.model.gaps import Gap, GapKind
 from advisor.plan.resources import ResourceRole
-from advisor.recommend.answers import Answer, get_question
-from advisor.recommend.budget import fit_budget
+from advisor.recommend.answers.applying import Answer, get_question
+from advisor.recommend.answers.given import Given
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.given import Given
-from advisor.recommend.option_rows import OptionRow
-from advisor.recommend.ordering import Candidate
+from advisor.recommend.derivation.budget import fit_budget
+from advisor.recommend.options.option_rows import OptionRow
+from advisor.recommend.ranking.ordering import Candidate
 from advisor.rules import Finding, Findings, Severity
 from advisor.rules.rule import State
 from advisor.scenarios import Outcome, ScenarioResult, ScenarioResults

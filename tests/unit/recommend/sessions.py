@@ -6,7 +6,7 @@ from advisor import presets
 from advisor.actions.context import Context
 from advisor.catalog import bundled
 from advisor.model import paths
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
 
 CURRENT_PRESETS = [name for name in presets.names() if not name[0].isdigit()]

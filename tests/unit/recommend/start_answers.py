@@ -6,10 +6,10 @@ import yaml
 
 from advisor import api
 from advisor.model.vocabulary import Tool
-from advisor.recommend.budget import fit_budget
 from advisor.recommend.context import DerivationContext
+from advisor.recommend.derivation.budget import fit_budget
+from advisor.recommend.derivation.starting_design import build_starting_design
 from advisor.recommend.needs import DesignRequirements, convert_to_given
-from advisor.recommend.starting_design import build_starting_design
 from tests.unit.recommend.sessions import get_context
 
 TOOLS = (None, None, "eksctl", "terraform", "kops")

@@ -6,10 +6,10 @@ import pytest
 
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.recommend import acceptance
-from advisor.recommend import edit as edit_module
 from advisor.recommend.acceptance import derive_recommended, list_net_changes
-from advisor.recommend.answers import AnswerContext
-from advisor.recommend.derivation import Derivation
+from advisor.recommend.answers.applying import AnswerContext
+from advisor.recommend.derivation_result import Derivation
+from advisor.recommend.edits import edit as edit_module
 from advisor.recommend.stages import Choice
 from tests.support.tables import EXISTING_SUBNETS, PUBLIC_NODES, named_cases, sizes, workers
 from tests.unit.recommend.records import (

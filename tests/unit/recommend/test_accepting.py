@@ -3,12 +3,12 @@
 import pytest
 
 from advisor import presets
+from advisor.changes.update_behavior import IRREVERSIBLE_FIELDS
 from advisor.model import paths
 from advisor.model.vocabulary import LoadBalancerKind, NatMode, NodeAutoscaler, NodeSubnets
 from advisor.rules import Severity
 from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.session import Session
-from advisor.update_behavior import IRREVERSIBLE_FIELDS
 from tests.support import design_corpus
 from tests.unit.recommend.sessions import CURRENT_PRESETS, get_context
 

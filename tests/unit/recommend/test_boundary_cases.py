@@ -5,13 +5,13 @@ import pytest
 from advisor import presets
 from advisor.model import paths
 from advisor.model.vocabulary import Environment, Tool
-from advisor.recommend.answers import Answer, AnswerContext, get_question, record_answer
-from advisor.recommend.estimates import CPU_REQUESTS, estimate_workload
-from advisor.recommend.ordering import COST_TEST, Candidate, choose
+from advisor.recommend.answers.applying import Answer, AnswerContext, get_question, record_answer
+from advisor.recommend.answers.estimates import CPU_REQUESTS, estimate_workload
+from advisor.recommend.ranking.ordering import COST_TEST, Candidate, choose
 from advisor.session import Session, apply_changes
 from tests.support.tables import build_design, named_cases
 from tests.unit.recommend.sessions import get_context
-from tests.unit.recommend.test_stages import DEVELOPMENT, derive
+from tests.unit.recommend.stages.test_stages import DEVELOPMENT, derive
 
 SMALL = {"pods": 10, "vcpus": 2, "memory_gib": 4}
 

@@ -7,14 +7,14 @@ from dataclasses import replace
 import pytest
 
 from advisor.actions.new_design import suggest_designs
-from advisor.model.shapes import LabelRequirement, PodShape
+from advisor.model.sections.shapes import LabelRequirement, PodShape
 from advisor.model.vocabulary import Environment, NetworkAccess, ScenarioId, Tool
 from advisor.recommend.needs import DesignRequirements
 from advisor.recommend.stages.placement import choose_zone_count
 from advisor.session import Session
 from tests.support.new_design import build_answers
+from tests.unit.recommend.proposals.test_typical_requests import get_context
 from tests.unit.recommend.start_answers import build_start
-from tests.unit.recommend.test_typical_requests import get_context
 
 pytestmark = pytest.mark.slow
 

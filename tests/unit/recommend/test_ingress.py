@@ -4,8 +4,8 @@ import pytest
 
 from advisor.model import paths
 from advisor.model.derived_fields import list_given_fields, record_given_fields
-from advisor.model.ingress_traffic import list_load_balancer_groups, list_unserved_classes
-from advisor.recommend.answers import get_question
+from advisor.model.queries.ingress_traffic import list_load_balancer_groups, list_unserved_classes
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
 from tests.unit.recommend.sessions import get_context, open_session
 from tests.unit.recommend.start_answers import propose

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from advisor.errors import AdvisorError
+from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.vocabulary import Environment, NetworkAccess, Tool, ZoneLossCapacity
-from advisor.model.zone_goals import CAPACITY_FIELD
-from advisor.recommend.estimates import CPU_REQUESTS, MEMORY_REQUESTS
+from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.needs import (
     DesignRequirements,
     PodRequests,

@@ -7,9 +7,10 @@ import pytest
 
 from advisor.errors import DesignError
 from advisor.model.derived_fields import HELD_TYPES, list_given_fields
-from advisor.recommend import edit as edit_module
 from advisor.recommend import type_comparison
-from advisor.recommend.derivation import Derivation
+from advisor.recommend.derivation.quick_scenarios import simplify_scenarios
+from advisor.recommend.derivation_result import Derivation
+from advisor.recommend.edits import edit as edit_module
 from advisor.recommend.group_edits import (
     answer_group_questions,
     can_remove_node_group,
@@ -23,7 +24,6 @@ from advisor.recommend.layouts import (
     has_fixed_nodes,
     has_plain_node_groups,
 )
-from advisor.recommend.quick_scenarios import simplify_scenarios
 from advisor.recommend.recommender import Recommender
 from advisor.recommend.stages import Choice
 from advisor.recommend.type_comparison import TypeOption, compare_instance_types, find_drawback

@@ -12,10 +12,10 @@ from advisor.model import paths
 from advisor.model.derived_fields import record_given_fields, update_origin
 from advisor.model.design import Design
 from advisor.plan.facts import choose_max_pods, max_pods_of_type
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.answers.given import Given
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
-from advisor.recommend.given import Given
+from advisor.recommend.derivation.derive import derive_design
 from advisor.recommend.stages.ingress import choose_load_balancer
 from advisor.session import Session
 from tests.support.exported_folders import ANSWERS

@@ -11,10 +11,11 @@ from advisor import api, decisions, presets
 from advisor.catalog import bundled
 from advisor.decisions.options import describe_on_all_platforms
 from advisor.model import paths
-from advisor.recommend import Criterion, choose_design, list_requirements, preferences
-from advisor.recommend.answers import get_question
-from advisor.recommend.ordering import COST_TEST, Candidate
-from advisor.recommend.reasons import explain_choice
+from advisor.recommend import Criterion, choose_design, list_requirements
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.ranking import preferences
+from advisor.recommend.ranking.ordering import COST_TEST, Candidate
+from advisor.recommend.ranking.reasons import explain_choice
 from advisor.resources import find_bundled_directory
 from tests.unit.recommend.sessions import advise, answer, get_context, open_session, preview
 

@@ -8,13 +8,13 @@ from advisor.changes.losses import Loss, LossKind
 from advisor.model import paths
 from advisor.model.derived_fields import HELD_TYPES, update_origin
 from advisor.model.design import SetAside
-from advisor.model.zone_goals import CAPACITY_FIELD
-from advisor.recommend import edit as edit_module
+from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.recommend import recommender
-from advisor.recommend.answers import AnswerContext, get_question
-from advisor.recommend.derivation import Derivation
-from advisor.recommend.estimates import CPU_REQUESTS
-from advisor.recommend.ordering import Criterion, Objection
+from advisor.recommend.answers.applying import AnswerContext, get_question
+from advisor.recommend.answers.estimates import CPU_REQUESTS
+from advisor.recommend.derivation_result import Derivation
+from advisor.recommend.edits import edit as edit_module
+from advisor.recommend.ranking.ordering import Criterion, Objection
 from advisor.recommend.recommender import Recommender, list_architecture_questions
 from advisor.recommend.stages import Choice
 from advisor.sizing import shortlist

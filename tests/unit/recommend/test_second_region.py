@@ -6,7 +6,7 @@ from advisor.model import paths
 from advisor.model.derived_fields import list_given_fields, record_given_fields
 from advisor.model.vocabulary import ScenarioId, Tool
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derive import derive_design
+from advisor.recommend.derivation.derive import derive_design
 from advisor.recommend.needs import DesignRequirements, convert_to_given
 from advisor.session import Session
 from tests.support.second_regions import STORED_STANDBY

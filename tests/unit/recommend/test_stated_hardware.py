@@ -5,13 +5,19 @@ import pytest
 from advisor import api, presets
 from advisor.actions.requirements import convert_needs, load_workload
 from advisor.catalog import bundled
-from advisor.decisions import stated_pods
-from advisor.decisions.needs import NEEDS
+from advisor.decisions.needs import stated_pods
+from advisor.decisions.needs.declarations import NEEDS
 from advisor.errors import AdvisorError, ExitCode
 from advisor.model import paths
-from advisor.model.shapes import DISK_PODS, GPU_PODS, LARGEST_POD, PodShape, has_only_totals
+from advisor.model.sections.shapes import (
+    DISK_PODS,
+    GPU_PODS,
+    LARGEST_POD,
+    PodShape,
+    has_only_totals,
+)
 from advisor.plan.needs import list_needs
-from advisor.plan.pod_sets import collect_cluster_pods
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from tests.support.tables import named_cases
 
 

@@ -11,8 +11,8 @@ from advisor.actions.kind_needs import iter_kind_needs
 from advisor.addons.resolution import resolve
 from advisor.addons.target import infer_target
 from advisor.catalog import bundled
-from advisor.decisions import disruption
-from advisor.decisions.eviction_wording import (
+from advisor.decisions.needs import disruption
+from advisor.decisions.wording.eviction_wording import (
     describe_kept_disruption,
     describe_spot_interruption,
     describe_spot_selection,
@@ -22,11 +22,11 @@ from advisor.formats.workloads.merging import merge_shapes
 from advisor.formats.workloads.totals import compute_totals
 from advisor.model import paths
 from advisor.model.design import Workload
-from advisor.model.infrastructure import NodePool
-from advisor.model.shapes import PodShape
-from advisor.model.workload_kinds import classify_shape, is_harmed_by_spot, read_kinds
-from advisor.recommend.demand import Demand, classify_demand
-from advisor.recommend.deriver import prefers_spot
+from advisor.model.queries.workload_kinds import classify_shape, is_harmed_by_spot, read_kinds
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.sections.shapes import PodShape
+from advisor.recommend.derivation.deriver import prefers_spot
+from advisor.recommend.ranking.demand import Demand, classify_demand
 from advisor.report.search.proposal_notes import _iter_node_group_notes
 from tests.support.node_pools import collect
 

@@ -4,19 +4,19 @@ import pytest
 import yaml
 
 from advisor import api, presets
-from advisor.cli.dialogue import list_applicable_questions
+from advisor.cli.creating.dialogue import list_applicable_questions
 from advisor.decisions import ZONE_COUNT, Step, get_answer
-from advisor.decisions.need_tests import INTERNET_EGRESS
+from advisor.decisions.needs.need_tests import INTERNET_EGRESS
 from advisor.model import paths
 from advisor.plan.layout import subnets
 from advisor.plan.needs import list_internet_exposures
 from advisor.plan.provisioning import nat_zones
-from advisor.plan.traffic import worker_zones
-from advisor.recommend.answers import get_question
+from advisor.plan.traffic.data_transfer import worker_zones
+from advisor.recommend.answers.applying import get_question
 from advisor.report.wording.routing_offer import describe_routing_offer
 from advisor.rules import Severity
 from advisor.session import Session
-from advisor.tui.step_questions import QuestionFilter, build_step_questions
+from advisor.tui.questions.step_questions import QuestionFilter, build_step_questions
 from tests.unit.recommend.sessions import get_context
 
 pytestmark = pytest.mark.slow

@@ -7,6 +7,7 @@ from functools import cache
 import pytest
 
 from advisor import api, decisions
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.compare import (
     compare,
     find_decision_differences,
@@ -16,9 +17,9 @@ from advisor.compare import (
     split_compared_costs,
 )
 from advisor.model import paths
-from advisor.recommend.ordering import Candidate
-from advisor.recommend.requirements import REGULATED, Requirement
-from advisor.recommend.verdict import _name_deciding_goal, choose_design
+from advisor.recommend.ranking.ordering import Candidate
+from advisor.recommend.ranking.requirements import REGULATED, Requirement
+from advisor.recommend.ranking.verdict import _name_deciding_goal, choose_design
 from advisor.report.comparison import comparison_data
 from advisor.report.document import Paragraph
 from advisor.report.layout.screen import Cell, Screen, Style
@@ -31,7 +32,6 @@ from advisor.report.summary.comparison_problems import build_transition_rows
 from advisor.report.summary.comparison_rows import TableRow, draw_bars
 from advisor.report.summary.comparison_table import SAME_DECISIONS, ComparisonTable
 from advisor.store.designs import DesignStore
-from advisor.update_behavior import UpdateBehavior
 from tests.support.snapshots import TextSnapshot
 from tests.support.tables import named_cases
 from tests.unit.recommend.start_answers import derive

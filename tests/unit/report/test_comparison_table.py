@@ -9,7 +9,7 @@ from advisor import api, presets
 from advisor.actions.problem_order import ProblemKind
 from advisor.compare import compare
 from advisor.model import paths
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.report.comparison import comparison_data
 from advisor.report.layout.screen import Screen
 from advisor.report.summary.comparison import format_section
@@ -22,7 +22,7 @@ from advisor.report.summary.comparison_table import (
     Section,
 )
 from advisor.session import Session
-from advisor.tui.problem_marks import list_problem_marks
+from advisor.tui.rendering.problem_marks import list_problem_marks
 
 pytestmark = pytest.mark.slow
 

@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from advisor.recommend.answers import get_question
+from advisor.recommend.answers.applying import get_question
 from advisor.report.wording.effects import describe_option, list_effect_phrases
 from advisor.session import ChangeEffect, Session, compute_effect
 from tests.support.tables import named_cases

@@ -7,11 +7,11 @@ from datetime import date
 import pytest
 
 from advisor import api, presets
-from advisor.decisions.regulated_settings import build_regulated_patch
+from advisor.decisions.needs.regulated_settings import build_regulated_patch
 from advisor.formats.coverage import State
 from advisor.formats.writing import coverage_of
 from advisor.model import paths
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.model.gaps import Gap, GapKind
 from advisor.recommend import list_requirements
 from advisor.rules.control_status import ControlStatus, assess_controls

@@ -9,8 +9,8 @@ from advisor.scenarios.baseline import limit_to_healthy_capacity, list_assumptio
 from advisor.scenarios.failure import GroupLoss
 from advisor.scenarios.outcomes import CAPACITY, Impact, Outcome, ServiceHealth
 from tests.support.tables import named_cases
-from tests.unit.plan.test_installed_software_cases import SCALER, kops
-from tests.unit.plan.test_prerequisite_cases import PREPARED, describe_pods, load
+from tests.unit.plan.nodes.test_installed_software_cases import SCALER, kops
+from tests.unit.plan.placement.test_prerequisite_cases import PREPARED, describe_pods, load
 
 HEALTHY = ServiceHealth(CAPACITY, Impact(Outcome.UNAFFECTED, "enough nodes"))
 SHORT = ServiceHealth(CAPACITY, Impact(Outcome.DEGRADED, "too few nodes"))

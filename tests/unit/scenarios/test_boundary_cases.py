@@ -7,7 +7,7 @@ kube-controller-manager. The cluster has six m6i.2xlarge nodes with about 7.6 fr
 import pytest
 
 from advisor.catalog import bundled
-from advisor.plan.applications import list_applications
+from advisor.plan.pods.applications import list_applications
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioId, evaluate_scenarios
 from advisor.scenarios.outcomes import CAPACITY, DATA, EGRESS, INGRESS
 from tests.support.tables import (

@@ -16,8 +16,8 @@ from advisor.formats import writing
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.model import paths
 from advisor.model.vocabulary import ScenarioId, ZoneLossCapacity
-from advisor.plan.endpoints import NODE_JOIN_ENDPOINTS
-from advisor.plan.zone_capacity import get_zone_loss_capacity
+from advisor.plan.network.endpoints import NODE_JOIN_ENDPOINTS
+from advisor.plan.nodes.zone_capacity import get_zone_loss_capacity
 from advisor.report.wording.outages import describe_outage
 from advisor.report.wording.scenarios import describe_change, describe_requirement, describe_result
 from advisor.scenarios import Outcome, ScenarioChange, list_regressions

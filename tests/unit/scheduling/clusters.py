@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from advisor.model.shapes import PodShape
+from advisor.model.sections.shapes import PodShape
 from advisor.scheduling import Node, NodeTemplate, Placement, PodSet, Resources
 
 ZONES = ("a", "b", "c")

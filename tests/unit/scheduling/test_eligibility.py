@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from advisor.model.infrastructure import Taint
+from advisor.model.sections.infrastructure import Taint
 from advisor.scheduling import count_nodes_at_least, is_eligible, list_eligible_zones
 from tests.unit.scheduling.clusters import pods, template
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from advisor.model.infrastructure import Taint
+from advisor.model.sections.infrastructure import Taint
 from advisor.scheduling import Node, Placement, Resources
 from tests.unit.scheduling.clusters import nodes, pending, pods, template
 

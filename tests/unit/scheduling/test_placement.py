@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from advisor.model.infrastructure import Taint
+from advisor.model.sections.infrastructure import Taint
 from advisor.scheduling import Placement, count_nodes_at_least, drain_node, roll_nodes
 from tests.unit.scheduling.clusters import nodes, pending, pods, template
 

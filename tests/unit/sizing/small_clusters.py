@@ -9,9 +9,9 @@ from functools import cache
 
 from advisor.catalog import Catalog, bundled
 from advisor.model import paths
-from advisor.model.infrastructure import NodePool
-from advisor.model.labels import SYSTEM_LABEL
-from advisor.model.shapes import PodShape
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.sections.shapes import PodShape
+from advisor.model.values.labels import SYSTEM_LABEL
 from advisor.model.vocabulary import Architecture, PoolKind
 from advisor.scheduling import NodeTemplate, PodSet, Resources
 from advisor.sizing.group_layout import GroupLayout

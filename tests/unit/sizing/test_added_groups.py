@@ -3,8 +3,8 @@
 import pytest
 
 from advisor import api, presets
-from advisor.recommend.answers import get_question
-from advisor.recommend.ordering import list_problems
+from advisor.recommend.answers.applying import get_question
+from advisor.recommend.ranking.ordering import list_problems
 from advisor.session import Session
 from advisor.sizing.added_groups import GroupPurpose, build_node_group, list_gpu_types
 

@@ -1,8 +1,8 @@
 """Add-on pods take the places of whole pods on the nodes that remain after an AZ outage."""
 
 from advisor.catalog import bundled
-from advisor.plan.addon_pods import is_karpenter_controller
-from advisor.plan.simulation import build_scheduling_model
+from advisor.plan.placement.simulation import build_scheduling_model
+from advisor.plan.pods.addon_pods import is_karpenter_controller
 from tests.support.node_pools import plan_node_pools
 
 

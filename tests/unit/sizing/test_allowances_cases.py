@@ -2,7 +2,7 @@
 
 import pytest
 
-from advisor.plan.pod_sets import collect_cluster_pods
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.sizing.allowances import (
     _sample_pods,
     add_memory_margin,

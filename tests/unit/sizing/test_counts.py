@@ -8,7 +8,7 @@ from hypothesis import given
 from advisor import presets
 from advisor.catalog import bundled
 from advisor.model import paths
-from advisor.plan.required_sizes import compute_size_increases
+from advisor.plan.capacity.required_sizes import compute_size_increases
 from advisor.sizing.counts import compute_resize_changes, resize_node_groups
 from tests.unit.random_designs import designs
 

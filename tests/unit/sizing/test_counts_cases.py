@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from advisor.plan.required_sizes import PoolSize, compute_size_increases
+from advisor.plan.capacity.required_sizes import PoolSize, compute_size_increases
 from advisor.sizing.counts import (
     Effort,
     _keeps_spare_for_totals,

@@ -15,9 +15,9 @@ from advisor.errors import ExitCode
 from advisor.explore import find_platform_fronts
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.labels import SYSTEM_LABEL
-from advisor.model.shapes import PodShape
-from advisor.plan.simulation import simulate_design
+from advisor.model.sections.shapes import PodShape
+from advisor.model.values.labels import SYSTEM_LABEL
+from advisor.plan.placement.simulation import simulate_design
 from advisor.recommend.needs import DesignRequirements
 from advisor.sizing.fleets import Fleets, plan_fleets, with_node_groups
 from advisor.sizing.unschedulable import UnschedulableWorkloadError

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from advisor.errors import AdvisorError
-from advisor.model.infrastructure import Taint
+from advisor.model.sections.infrastructure import Taint
 from advisor.sizing.group_layout import GroupLayout, NodeTypes, can_host_addons, has_plain_nodes
 from advisor.sizing.group_sizing import SizedGroup
 from tests.support.tables import A, named_cases, workers

@@ -1,6 +1,6 @@
 """Which node groups follow the workload, and the fewest nodes of each."""
 
-from advisor.plan.capacity import compute_cluster_capacity
+from advisor.plan.capacity.comparison import compute_cluster_capacity
 from advisor.sizing.group_roles import (
     choose_smallest_sizes,
     count_zones_for_quorum,

@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 
-from advisor.model.shapes import LabelRequirement
+from advisor.model.sections.shapes import LabelRequirement
 from advisor.model.vocabulary import Architecture, OperatingSystem
 from advisor.sizing.group_sizing import GroupSizer, SizedGroup, _is_compact, enlarge_root
 from advisor.sizing.unschedulable import UnschedulableWorkloadError

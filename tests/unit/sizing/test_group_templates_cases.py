@@ -1,7 +1,7 @@
 """The settings that new node groups take from the present ones."""
 
-from advisor.model.labels import SYSTEM_TAINT
-from advisor.model.shapes import LARGEST_POD
+from advisor.model.sections.shapes import LARGEST_POD
+from advisor.model.values.labels import SYSTEM_TAINT
 from advisor.sizing.group_templates import derive_group_templates
 from tests.support.tables import A, named_cases
 from tests.unit.sizing.small_clusters import (

@@ -8,7 +8,7 @@ from advisor import api
 from advisor.catalog import bundled
 from advisor.formats.workloads.pod_requests import calculate_pod_requests
 from advisor.model import paths
-from advisor.plan.simulation import simulate_design
+from advisor.plan.placement.simulation import simulate_design
 from advisor.scenarios import evaluate_scenarios
 from advisor.sizing.fleets import plan_fleets
 from advisor.sizing.unschedulable import UnschedulableWorkloadError

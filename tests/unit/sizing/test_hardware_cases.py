@@ -9,14 +9,14 @@ from advisor.catalog import bundled
 from advisor.formats.workloads.collector import ObjectCollector
 from advisor.formats.workloads.totals import compute_totals
 from advisor.model import paths
-from advisor.model.infrastructure import NodePool
-from advisor.model.shapes import LabelRequirement
-from advisor.plan.gpu_labels import choose_gpu_label
-from advisor.plan.instance_store import count_local_disks, measure_ephemeral_volume_gib
-from advisor.plan.pending_reasons import explain_pending
-from advisor.plan.pod_sets import collect_cluster_pods
-from advisor.plan.simulation import simulate_design
-from advisor.plan.type_labels import type_meets
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.sections.shapes import LabelRequirement
+from advisor.plan.nodes.gpu_labels import choose_gpu_label
+from advisor.plan.nodes.instance_store import count_local_disks, measure_ephemeral_volume_gib
+from advisor.plan.nodes.type_labels import type_meets
+from advisor.plan.placement.pending_reasons import explain_pending
+from advisor.plan.placement.simulation import simulate_design
+from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.report.layout.screen import Screen
 from advisor.report.wording.scheduling import format_verdict
 from advisor.sizing.fleets import plan_fleets

@@ -14,7 +14,7 @@ from advisor import api
 from advisor.catalog import bundled
 from advisor.catalog.instance_labels import describe_instance_type
 from advisor.errors import ExitCode
-from advisor.plan.node_claims import list_priced_types
+from advisor.plan.karpenter.node_claims import list_priced_types
 from advisor.sizing.unschedulable import UnschedulableWorkloadError
 
 _LINES = Path(__file__).with_name("karpenter_labels.csv").read_text("utf-8").splitlines()

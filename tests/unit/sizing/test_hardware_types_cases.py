@@ -3,14 +3,14 @@
 import pytest
 
 from advisor.catalog.instance_labels import AUTO_MODE_ATTRIBUTES, describe_instance_type
-from advisor.decisions.needs import NEEDS
-from advisor.decisions.stated_pods import STATED_POD_FIELDS
+from advisor.decisions.needs.declarations import NEEDS
+from advisor.decisions.needs.stated_pods import STATED_POD_FIELDS
 from advisor.model import paths
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import Architecture, InstanceStore
-from advisor.plan.instance_ranges import list_unlisted_types
-from advisor.plan.node_templates import build_node_template
-from advisor.plan.type_labels import follows_from_type
+from advisor.plan.capacity.instance_ranges import list_unlisted_types
+from advisor.plan.capacity.node_templates import build_node_template
+from advisor.plan.nodes.type_labels import follows_from_type
 from advisor.sizing.hardware_types import _list_drawbacks, has_hardware
 from advisor.sizing.missing_hardware import _measure_label, explain_missing_hardware
 from advisor.sizing.pod_groups import NodeNeeds

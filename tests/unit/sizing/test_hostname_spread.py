@@ -10,9 +10,9 @@ import yaml
 from advisor import api
 from advisor.catalog import bundled
 from advisor.model import paths
-from advisor.model.shapes import PodShape
-from advisor.plan.simulation import simulate_design
-from advisor.recommend.requirements import list_requirements
+from advisor.model.sections.shapes import PodShape
+from advisor.plan.placement.simulation import simulate_design
+from advisor.recommend.ranking.requirements import list_requirements
 from advisor.report.search.proposal_notes import list_manifest_changes
 from advisor.scenarios import ScenarioId, evaluate_scenarios
 from advisor.scheduling import PodSet

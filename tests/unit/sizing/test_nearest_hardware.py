@@ -3,7 +3,7 @@
 import pytest
 
 from advisor.model.vocabulary import Architecture
-from advisor.plan.gpu_labels import is_true_of
+from advisor.plan.nodes.gpu_labels import is_true_of
 from advisor.sizing.missing_hardware import explain_missing_hardware
 from advisor.sizing.pod_groups import NodeNeeds, _is_provider_label
 from tests.support.tables import named_cases

@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from advisor.model.infrastructure import Taint
-from advisor.model.shapes import LabelRequirement
+from advisor.model.queries.workload_kinds import selects_spot_nodes
+from advisor.model.sections.infrastructure import Taint
+from advisor.model.sections.shapes import LabelRequirement
 from advisor.model.vocabulary import Architecture
-from advisor.model.workload_kinds import selects_spot_nodes
 from advisor.sizing.pod_groups import (
     NodeNeeds,
     drop_addons,

@@ -10,7 +10,7 @@ import pytest
 from advisor import decisions, presets
 from advisor.catalog import bundled
 from advisor.model import paths
-from advisor.model.shapes import PodShape
+from advisor.model.sections.shapes import PodShape
 from advisor.scenarios import evaluate_scenarios
 from advisor.sizing.counts import compute_resize_changes, count_nodes, price_node_groups
 from advisor.sizing.fleets import TypeRule, plan_fleets, with_node_groups

@@ -10,10 +10,10 @@ from advisor import api
 from advisor.formats.workloads.collector import ObjectCollector
 from advisor.formats.workloads.totals import compute_totals
 from advisor.model import paths
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_disks import needs_manual_disk_setup
-from advisor.plan.simulation import iter_unsimulated_needs, simulate_design
-from advisor.plan.storage_needs import build_local_volume_facts
+from advisor.model.queries.node_disks import needs_manual_disk_setup
+from advisor.model.sections.infrastructure import NodePool
+from advisor.plan.placement.simulation import iter_unsimulated_needs, simulate_design
+from advisor.plan.placement.storage_needs import build_local_volume_facts
 from advisor.report.layout.screen import Screen
 from advisor.report.search import proposal_notes
 from advisor.report.wording.open_needs import describe_open_needs

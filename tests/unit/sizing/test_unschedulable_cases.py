@@ -1,7 +1,7 @@
 """The workload and the next step that an error names when no node runs some pods."""
 
-from advisor.model.shapes import LARGEST_POD
-from advisor.plan.pod_sets import AVERAGE_PODS
+from advisor.model.sections.shapes import LARGEST_POD
+from advisor.plan.pods.pod_sets import AVERAGE_PODS
 from advisor.sizing.unschedulable import explain_missing_node, name_workload
 from tests.support.tables import named_cases
 from tests.unit.sizing.small_clusters import pods, shape, template

@@ -16,7 +16,7 @@ from advisor import presets
 from advisor.errors import DocumentError, NotFoundError, StorageError
 from advisor.inputs import InputKind, classify_reference, open_design
 from advisor.model.design import Design
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.model.text import MAX_BYTES
 from advisor.store.designs import ConflictError, DesignStore, NameTaken
 from advisor.store.files import (

@@ -14,7 +14,7 @@ import pytest
 
 from advisor.errors import DocumentError, StorageError
 from advisor.model.design import Design
-from advisor.model.document import read_design
+from advisor.model.documents.document import read_design
 from advisor.model.text import MAX_BYTES
 from advisor.store.designs import DesignStore
 from advisor.store.files import make_folder, read_file, write_file

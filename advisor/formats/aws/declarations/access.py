@@ -40,7 +40,7 @@ from advisor.formats.aws.resource_types import (
     ROLE,
 )
 from advisor.formats.aws.resources import AwsResource
-from advisor.model.declarations import RolePurpose
+from advisor.model.sections.declarations import RolePurpose
 
 _PARTITION: Final = re.compile(r"arn:(aws|aws-cn|aws-us-gov):")
 

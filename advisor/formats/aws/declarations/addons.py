@@ -34,7 +34,7 @@ from advisor.formats.aws.resources import (
     get_chart_name,
 )
 from advisor.formats.iam_policy import UNKNOWN_PART, all_true, any_true, match_text
-from advisor.model.declarations import CreationOrder, Credentials, Installer
+from advisor.model.sections.declarations import CreationOrder, Credentials, Installer
 from advisor.model.vocabulary import Tool
 
 _VERSION_LOOKUP: Final = "data.aws_eks_addon_version."

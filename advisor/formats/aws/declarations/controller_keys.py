@@ -26,7 +26,7 @@ from advisor.formats.iam_policy import (
     has_placeholder,
     is_allowed,
 )
-from advisor.model.declarations import KeyUser
+from advisor.model.sections.declarations import KeyUser
 
 
 def declare_controller_keys(context: ResourceImport, declared: DeclarationRecorder) -> None:

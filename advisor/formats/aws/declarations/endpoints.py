@@ -15,10 +15,10 @@ from advisor.formats.aws.reading.worker_subnets import find_worker_subnets
 from advisor.formats.aws.resource_types import ROUTE, ROUTE_TABLE, SUBNET, VPC, VPC_ENDPOINT
 from advisor.formats.aws.resources import AwsResource, AwsResources
 from advisor.formats.import_result import Place
-from advisor.model.declarations import EndpointSharing, EndpointState
+from advisor.model.sections.declarations import EndpointSharing, EndpointState
 from advisor.model.vocabulary import SubnetRole
-from advisor.plan.endpoints import NODE_JOIN_ENDPOINTS
-from advisor.plan.network import GATEWAY_ENDPOINTS
+from advisor.plan.network.endpoints import NODE_JOIN_ENDPOINTS
+from advisor.plan.network.vpc_resources import GATEWAY_ENDPOINTS
 
 _CALLED_BY_ENDPOINT_NAME: Final = ("execute-api",)
 """Private DNS would hide every public API of API Gateway, so it is often off on purpose."""

@@ -36,7 +36,7 @@ from advisor.formats.iam_policy import (
     match_text,
 )
 from advisor.formats.importing.node_groups import ImportedNodeGroup
-from advisor.model.declarations import KeyUser
+from advisor.model.sections.declarations import KeyUser
 from advisor.model.vocabulary import Tool
 from advisor.patterns import LazyPattern
 

@@ -11,7 +11,7 @@ from advisor.formats.aws.properties import PropertyValue
 from advisor.formats.import_result import DECLARED, ImportedField, Place, ValueOrigin
 from advisor.formats.reader_context import DesignRecorder, slugify_name
 from advisor.formats.yaml.documents import parse_documents
-from advisor.model.declarations import Credentials, Installer, UserDataFormat
+from advisor.model.sections.declarations import Credentials, Installer, UserDataFormat
 from advisor.model.text import printable
 from advisor.patterns import LazyPattern
 

@@ -11,7 +11,7 @@ from advisor.formats.aws.reading.controllers import CONTROLLER_ACTIONS
 from advisor.formats.aws.resource_types import POLICIES
 from advisor.formats.aws.resources import AwsResource, AwsResources
 from advisor.formats.iam_policy import UNREAD_POLICY, Policy, Request, all_true, is_allowed
-from advisor.model.declarations import RolePurpose
+from advisor.model.sections.declarations import RolePurpose
 
 _AUTO_MODE_POLICIES: Final = (
     "AmazonEKSComputePolicy",

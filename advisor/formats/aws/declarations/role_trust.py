@@ -30,7 +30,7 @@ from advisor.formats.iam_policy import (
     list_one_or_many,
     match_text,
 )
-from advisor.model.declarations import RolePurpose
+from advisor.model.sections.declarations import RolePurpose
 
 _SERVICES: Final = {
     RolePurpose.CLUSTER: "eks",

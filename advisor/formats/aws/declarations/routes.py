@@ -12,7 +12,7 @@ from advisor.formats.aws.reading.worker_subnets import find_worker_subnets
 from advisor.formats.aws.resource_types import SUBNET
 from advisor.formats.aws.resources import AwsResource
 from advisor.formats.reader_context import get_nested
-from advisor.model.declarations import DeclaredSubnet, RouteState
+from advisor.model.sections.declarations import DeclaredSubnet, RouteState
 from advisor.model.vocabulary import SubnetEgress
 
 

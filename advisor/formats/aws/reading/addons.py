@@ -22,7 +22,7 @@ from advisor.formats.aws.resource_types import (
     POD_IDENTITY_ASSOCIATION,
 )
 from advisor.formats.aws.resources import AwsResource, get_chart_name
-from advisor.formats.aws.writing.addons import (
+from advisor.formats.aws.writing.addons.configuration import (
     ADDON_BY_FIELD,
     CONFIGURABLE_ADDONS,
     AddonConfiguration,

@@ -18,7 +18,7 @@ from advisor.formats.aws.resource_types import (
     VPC,
 )
 from advisor.formats.aws.resources import AwsResource
-from advisor.formats.aws.writing.managed_capabilities import record_capabilities
+from advisor.formats.aws.writing.addons.managed_capabilities import record_capabilities
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import parse_cidr, slugify_name
 from advisor.model.vocabulary import (

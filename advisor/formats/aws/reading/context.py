@@ -11,7 +11,7 @@ from advisor.formats.aws.properties import PropertyValue
 from advisor.formats.aws.resources import AwsResource, AwsResources
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import DesignRecorder, ImportContext, slugify_name
-from advisor.model.infrastructure import SubnetRoute
+from advisor.model.sections.infrastructure import SubnetRoute
 from advisor.model.vocabulary import SubnetRole
 
 if TYPE_CHECKING:

@@ -27,7 +27,7 @@ from advisor.formats.reader_context import (
     find_enclosing_vpc_cidr,
     parse_cidr,
 )
-from advisor.model.infrastructure import Network
+from advisor.model.sections.infrastructure import Network
 from advisor.model.vocabulary import NatMode, SubnetRole
 from advisor.patterns import LazyPattern
 

@@ -17,8 +17,8 @@ from advisor.formats.aws.resources import AwsResource, list_tag_keys
 from advisor.formats.objects.chart_values import mask_placeholders
 from advisor.formats.objects.fields import as_mapping, as_text
 from advisor.formats.reader_context import get_nested, parse_cidr
-from advisor.model.cidrs import find_overlap
-from advisor.plan.pod_subnets import plan_pod_subnets
+from advisor.model.values.cidrs import find_overlap
+from advisor.plan.network.pod_subnets import plan_pod_subnets
 
 _DISCOVERY_TAG: Final = "kubernetes.io/role/cni"
 _CLUSTER_TAG_PREFIX: Final = "cni.networking.k8s.aws/cluster/"

@@ -9,7 +9,7 @@ from advisor.formats.aws.properties import PropertyValue
 from advisor.formats.aws.reading.context import ResourceImport
 from advisor.formats.aws.resource_types import LOAD_BALANCER, LOG_GROUP, WEB_ACL_ASSOCIATION
 from advisor.formats.aws.resources import AwsResource
-from advisor.model.protections import FIELDS_BY_ATTRIBUTE, WAF_FIELD, combine_protections
+from advisor.model.queries.protections import FIELDS_BY_ATTRIBUTE, WAF_FIELD, combine_protections
 from advisor.model.vocabulary import WafMode
 
 _WEB_ACL: Final = "AWS::WAFv2::WebACL"

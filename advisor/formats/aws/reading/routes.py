@@ -18,8 +18,8 @@ from advisor.formats.aws.resource_types import (
     VPC,
 )
 from advisor.formats.aws.resources import AwsResource, AwsResources
-from advisor.model.declarations import RouteState
-from advisor.model.infrastructure import SubnetRoute
+from advisor.model.sections.declarations import RouteState
+from advisor.model.sections.infrastructure import SubnetRoute
 from advisor.model.vocabulary import SubnetEgress
 
 ANYWHERE: Final = ("0.0.0.0/0", "::/0")

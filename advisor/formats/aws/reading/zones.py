@@ -18,7 +18,7 @@ from advisor.formats.aws.resource_types import (
 from advisor.formats.aws.resources import AwsResources
 from advisor.formats.aws.values import AzIndex, ResourceReference, UnknownValue
 from advisor.formats.import_result import Place
-from advisor.model.infrastructure import Placement
+from advisor.model.sections.infrastructure import Placement
 from advisor.patterns import LazyPattern
 
 _ZONE: Final = LazyPattern(r"([a-z]{2,4}(?:-[a-z]+)+-[0-9])([a-z])")

@@ -13,8 +13,8 @@ from advisor.formats.exporting.history import History
 from advisor.formats.steps.calls import Call, Expansion, call_function, expand_variable
 from advisor.formats.steps.library import Library
 from advisor.formats.steps.step import Once, Phase, Resource, Step
-from advisor.model.company import CLUSTER_ADMIN_POLICY, GROUP_PREFIX
 from advisor.model.design import Design
+from advisor.model.sections.company import CLUSTER_ADMIN_POLICY, GROUP_PREFIX
 
 ACCESS: Final = Library(PACKAGE, "access.sh", (EKS,))
 OTHER_GROUPS: Final = f'kubernetesGroups[?!starts_with(@, `"{GROUP_PREFIX}"`)]'

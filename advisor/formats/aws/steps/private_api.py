@@ -12,14 +12,14 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from advisor.formats.aws.steps.cluster import EKS, PACKAGE
-from advisor.formats.aws.writing.api_access import list_api_clients
+from advisor.formats.aws.writing.network.api_access import list_api_clients
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.private_api import is_api_private
 from advisor.formats.steps.calls import Call, call_function
 from advisor.formats.steps.library import Library
 from advisor.formats.steps.step import Phase, Step
-from advisor.model.api_clients import list_api_client_cidrs
 from advisor.model.design import Design
+from advisor.model.queries.api_clients import list_api_client_cidrs
 
 PRIVATE_API: Final = Library(PACKAGE, "private_api.sh", (EKS,))
 _CLOSING: Final = ("setting", "closing public endpoint")

@@ -18,8 +18,13 @@ from advisor.formats.exporting.user_access import (
     build_oidc_coverage,
     build_role_coverage,
 )
-from advisor.model.company import CLUSTER_ADMIN_POLICY, GROUP_PREFIX, POLICY_NAMES, RoleAccess
 from advisor.model.design import Design, is_imported
+from advisor.model.sections.company import (
+    CLUSTER_ADMIN_POLICY,
+    GROUP_PREFIX,
+    POLICY_NAMES,
+    RoleAccess,
+)
 
 _Entry = Mapping[str, Any]
 

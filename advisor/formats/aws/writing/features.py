@@ -9,9 +9,9 @@ from typing import Final
 from advisor.addons.capacity import has_karpenter_node_repair
 from advisor.formats.exporting.draft import uses_ipv6
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.ingress_traffic import uses_gateway_routes
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.ingress_traffic import uses_gateway_routes
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     ControlPlaneTier,
     EksAuthMode,
@@ -19,7 +19,7 @@ from advisor.model.vocabulary import (
     PoolKind,
     ServiceDns,
 )
-from advisor.plan.cluster_cidrs import choose_exported_service_cidr
+from advisor.plan.addresses.cluster_cidrs import choose_exported_service_cidr
 from advisor.versions import minor_version
 
 TIERS: Final[Mapping[ControlPlaneTier, str]] = {

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from advisor.formats.aws.writing.intrinsics import Value, sub
+from advisor.formats.aws.writing.stacks.intrinsics import Value, sub
 
 Statements = tuple[dict[str, Any], ...]
 

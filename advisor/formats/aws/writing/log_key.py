@@ -17,14 +17,14 @@ from advisor.formats.aws.writing.features import (
     round_up_log_retention,
 )
 from advisor.formats.aws.writing.iam_policies import build_policy_document
-from advisor.formats.aws.writing.intrinsics import (
+from advisor.formats.aws.writing.network.vpc import get_flow_log_group_name
+from advisor.formats.aws.writing.stacks.intrinsics import (
     Value,
     build_cfn_resource,
     drop_unset_properties,
     ref,
     sub,
 )
-from advisor.formats.aws.writing.vpc import get_flow_log_group_name
 from advisor.model.design import Design
 
 LOG_KEY: Final = "LogKey"

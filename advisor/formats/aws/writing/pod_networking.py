@@ -13,10 +13,11 @@ from advisor.errors import ExportError
 from advisor.formats.aws.writing.features import needs_network_addons
 from advisor.formats.exporting.draft import has_private_nodes
 from advisor.model.design import Design, is_imported
-from advisor.model.infrastructure import PodSubnet
+from advisor.model.sections.infrastructure import PodSubnet
 from advisor.model.vocabulary import SubnetRole
+from advisor.plan.addresses.reserved_enis import uses_eni_configs
 from advisor.plan.layout import PlannedSubnet, deduplicate, pool_zones, subnets
-from advisor.plan.pod_subnets import (
+from advisor.plan.network.pod_subnets import (
     get_added_pod_cidr,
     has_separate_pod_addresses,
     list_new_pod_subnets,
@@ -25,7 +26,6 @@ from advisor.plan.pod_subnets import (
     supports_pod_subnets,
 )
 from advisor.plan.provisioning import vpc_exists
-from advisor.plan.reserved_enis import uses_eni_configs
 
 POD_SUBNET_TAG: Final = "kubernetes.io/role/pod"
 """Marks the pod subnets of one cluster. No controller discovers subnets by it on its own."""

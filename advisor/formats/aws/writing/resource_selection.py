@@ -13,8 +13,8 @@ from advisor.formats.aws.writing.features import (
 )
 from advisor.formats.exporting.draft import ExportDraft, is_windows_pool, mixes_spot_and_on_demand
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import EksAuthMode, Interruption
 
 NODE_JOIN_SECONDS: Final = 180

@@ -12,7 +12,7 @@ from advisor.formats.aws.steps.settings import (
     update_log_retention,
 )
 from advisor.formats.aws.steps.vpc_endpoints import track_vpc_endpoints
-from advisor.formats.aws.writing.api_access import describe_api_host
+from advisor.formats.aws.writing.network.api_access import describe_api_host
 from advisor.formats.capa.deployment import AUTOSCALER, get_kubeconfig_file
 from advisor.formats.capa.draft import CapaDraft, is_eks
 from advisor.formats.capa.network import get_ssh_key_name

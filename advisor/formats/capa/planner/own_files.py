@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from advisor.catalog import Catalog
 from advisor.changes.transition import Transition
-from advisor.formats.aws.writing.api_access import describe_api_host
+from advisor.formats.aws.writing.network.api_access import describe_api_host
 from advisor.formats.capa import WRITTEN_FOR
 from advisor.formats.capa.draft import CapaDraft, is_eks
 from advisor.formats.capa.planner import resources

@@ -47,7 +47,7 @@ from advisor.formats.steps.calls import (
 )
 from advisor.formats.steps.library import BASICS, Library
 from advisor.formats.steps.step import Consent, Prose, Resource, Step
-from advisor.plan.network import GATEWAY_ENDPOINTS
+from advisor.plan.network.vpc_resources import GATEWAY_ENDPOINTS
 from advisor.plan.provisioning import vpc_exists
 
 _LIBRARY: Final = Library("advisor.formats.capa.planner", "resources.sh")

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from advisor.errors import DocumentError
-from advisor.formats.aws.writing.addons import (
+from advisor.formats.aws.writing.addons.configuration import (
     ADDON_BY_FIELD,
     CONFIGURABLE_ADDONS,
     NODE_MONITORING,

@@ -16,7 +16,7 @@ from advisor.formats.reader_context import (
     matches_default_subnet_layout,
     parse_cidr,
 )
-from advisor.model.infrastructure import Placement
+from advisor.model.sections.infrastructure import Placement
 from advisor.model.vocabulary import IpFamily, NatMode, SubnetRole
 
 _LETTERS: Final = "abcdef"

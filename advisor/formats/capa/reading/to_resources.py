@@ -22,7 +22,7 @@ from advisor.formats.capa.reading.workers import CapaWorkerGroup
 from advisor.formats.import_result import DECLARED
 from advisor.formats.reader_context import DocumentView, reserve_unique_name, slugify_name
 from advisor.formats.yaml.documents import Tree
-from advisor.model.declarations import Credentials
+from advisor.model.sections.declarations import Credentials
 from advisor.model.vocabulary import PoolKind, Tool
 
 _UNLISTED_TYPES: Final = frozenset(

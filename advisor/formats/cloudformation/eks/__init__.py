@@ -10,10 +10,13 @@ from functools import partial
 
 from advisor.catalog import Catalog
 from advisor.errors import UnsupportedControlPlaneError
-from advisor.formats.aws.writing.in_cluster import COMPANION_TITLES, build_companion_manifests
-from advisor.formats.aws.writing.installation import resolve_eks_installation
-from advisor.formats.aws.writing.resource_coverage import build_coverage_table
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, render_export
+from advisor.formats.aws.writing.addons.in_cluster import (
+    COMPANION_TITLES,
+    build_companion_manifests,
+)
+from advisor.formats.aws.writing.addons.installation import resolve_eks_installation
+from advisor.formats.aws.writing.coverage.resource_fields import build_coverage_table
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate, render_export
 from advisor.formats.bundle.coverage import add_deployment_coverage
 from advisor.formats.bundle.files import complete_export
 from advisor.formats.cloudformation.eks.instructions import (

@@ -9,13 +9,14 @@ from advisor.formats.aws.resource_types import ACCESS_ENTRY, IDENTITY_PROVIDER
 from advisor.formats.aws.steps.access import format_update_query, grant_policy
 from advisor.formats.aws.steps.cluster import call_eks
 from advisor.formats.aws.writing.access_entries import AccessEntry, list_access_entries
-from advisor.formats.aws.writing.intrinsics import (
+from advisor.formats.aws.writing.resource_selection import uses_access_entries
+from advisor.formats.aws.writing.stacks.intrinsics import (
     Value,
     build_cfn_resource,
     drop_unset_properties,
     ref,
 )
-from advisor.formats.aws.writing.logical_ids import (
+from advisor.formats.aws.writing.stacks.logical_ids import (
     ADMIN,
     CLUSTER,
     HAS_ADMIN,
@@ -23,15 +24,14 @@ from advisor.formats.aws.writing.logical_ids import (
     get_entry_logical_id,
     get_entry_parameter,
 )
-from advisor.formats.aws.writing.resource_selection import uses_access_entries
-from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.exporting.cluster_steps.common import call_aws
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.user_access import OIDC_COMMENT, get_oidc_login
 from advisor.formats.steps.calls import expand_variable, format_word
-from advisor.model.arns import parse_iam_arn
-from advisor.model.company import OIDC_PREFIX
 from advisor.model.design import Design
+from advisor.model.sections.company import OIDC_PREFIX
+from advisor.model.values.arns import parse_iam_arn
 
 _MOST_OPERANDS: Final = 10
 """Of Fn::And and Fn::Or."""

@@ -5,21 +5,27 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 
-from advisor.formats.aws.writing.addon_selection import SelectedAddon
-from advisor.formats.aws.writing.identities import (
+from advisor.formats.aws.writing.addons.identities import (
     ControllerIdentity,
     CredentialSource,
     choose_credential_source,
 )
-from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, get_att, ref, sub
-from advisor.formats.aws.writing.logical_ids import CLUSTER
-from advisor.formats.aws.writing.pod_networking import add_eni_configs
-from advisor.formats.aws.writing.stack_network import (
+from advisor.formats.aws.writing.addons.selection import SelectedAddon
+from advisor.formats.aws.writing.network.stack_network import (
     map_az_suffixes,
     name_pod_subnets,
     refer_to_pod_subnet,
 )
-from advisor.formats.aws.writing.vpc import creates_vpc
+from advisor.formats.aws.writing.network.vpc import creates_vpc
+from advisor.formats.aws.writing.pod_networking import add_eni_configs
+from advisor.formats.aws.writing.stacks.intrinsics import (
+    Value,
+    build_cfn_resource,
+    get_att,
+    ref,
+    sub,
+)
+from advisor.formats.aws.writing.stacks.logical_ids import CLUSTER
 from advisor.formats.cloudformation.eks.iam_roles import build_controller_role
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.model.design import Design

@@ -6,10 +6,6 @@ from ipaddress import ip_network
 from typing import Any, Final
 
 from advisor.formats.aws.writing.access_entries import list_access_entries
-from advisor.formats.aws.writing.api_access import list_api_clients
-from advisor.formats.aws.writing.auto_mode import has_built_in_node_pools, list_built_in_node_pools
-from advisor.formats.aws.writing.auto_mode_tags import build_tag_policy, has_auto_mode_tags
-from advisor.formats.aws.writing.cluster_subnets import limit_cluster_zones
 from advisor.formats.aws.writing.features import (
     TIERS,
     allows_hybrid_nodes,
@@ -25,7 +21,20 @@ from advisor.formats.aws.writing.iam_policies import (
     build_policy_document,
     build_service_trust_policy,
 )
-from advisor.formats.aws.writing.intrinsics import (
+from advisor.formats.aws.writing.network.api_access import list_api_clients
+from advisor.formats.aws.writing.network.cluster_subnets import limit_cluster_zones
+from advisor.formats.aws.writing.network.stack_network import TemplateNetwork
+from advisor.formats.aws.writing.nodes.auto_mode import (
+    has_built_in_node_pools,
+    list_built_in_node_pools,
+)
+from advisor.formats.aws.writing.nodes.auto_mode_tags import build_tag_policy, has_auto_mode_tags
+from advisor.formats.aws.writing.resource_selection import (
+    creates_kms_key,
+    needs_oidc_provider,
+    uses_access_entries,
+)
+from advisor.formats.aws.writing.stacks.intrinsics import (
     Value,
     build_cfn_resource,
     drop_unset_properties,
@@ -34,7 +43,7 @@ from advisor.formats.aws.writing.intrinsics import (
     reject_dynamic_reference,
     sub,
 )
-from advisor.formats.aws.writing.logical_ids import (
+from advisor.formats.aws.writing.stacks.logical_ids import (
     ADMIN,
     ADMIN_ENTRY,
     API_CIDRS,
@@ -47,12 +56,6 @@ from advisor.formats.aws.writing.logical_ids import (
     OIDC,
     VERSION,
 )
-from advisor.formats.aws.writing.resource_selection import (
-    creates_kms_key,
-    needs_oidc_provider,
-    uses_access_entries,
-)
-from advisor.formats.aws.writing.stack_network import TemplateNetwork
 from advisor.formats.cloudformation.eks.access import build_access_parameters
 from advisor.formats.exporting.draft import (
     ExportDraft,
@@ -60,7 +63,7 @@ from advisor.formats.exporting.draft import (
     is_windows_pool,
     uses_ipv6,
 )
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.vocabulary import EksAuthMode, SubnetRole, SupportType
 from advisor.plan.layout import zones_in_use
 from advisor.plan.provisioning import has_public_endpoint

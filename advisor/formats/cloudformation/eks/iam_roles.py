@@ -6,22 +6,28 @@ import json
 from collections.abc import Sequence
 from typing import Any
 
-from advisor.formats.aws.writing.addon_selection import list_workload_identities
-from advisor.formats.aws.writing.auto_mode import has_built_in_node_pools
-from advisor.formats.aws.writing.features import ComputeForm, list_node_group_pools
-from advisor.formats.aws.writing.iam_policies import (
-    build_managed_policy_arn,
-    build_policy_document,
-    build_service_trust_policy,
-)
-from advisor.formats.aws.writing.identities import (
+from advisor.formats.aws.writing.addons.identities import (
     ControllerIdentity,
     CredentialSource,
     choose_credential_source,
     get_karpenter_instance_profile_name,
     list_controller_identities,
 )
-from advisor.formats.aws.writing.intrinsics import (
+from advisor.formats.aws.writing.addons.node_role_policies import select_managed_policies
+from advisor.formats.aws.writing.addons.selection import list_workload_identities
+from advisor.formats.aws.writing.features import ComputeForm, list_node_group_pools
+from advisor.formats.aws.writing.iam_policies import (
+    build_managed_policy_arn,
+    build_policy_document,
+    build_service_trust_policy,
+)
+from advisor.formats.aws.writing.nodes.auto_mode import has_built_in_node_pools
+from advisor.formats.aws.writing.nodes.node_class import (
+    AUTO_MODE_NODE_POLICIES,
+    build_node_class_access,
+)
+from advisor.formats.aws.writing.resource_selection import filter_pools_by_form, uses_access_entries
+from advisor.formats.aws.writing.stacks.intrinsics import (
     Value,
     build_cfn_resource,
     escape_for_sub,
@@ -31,22 +37,19 @@ from advisor.formats.aws.writing.intrinsics import (
     split,
     sub,
 )
-from advisor.formats.aws.writing.logical_ids import (
+from advisor.formats.aws.writing.stacks.logical_ids import (
     CLUSTER,
     KARPENTER_NODE_ROLE,
     NODE_ROLE,
     OIDC,
     SELF_MANAGED_NODE_ROLE,
 )
-from advisor.formats.aws.writing.node_class import AUTO_MODE_NODE_POLICIES, build_node_class_access
-from advisor.formats.aws.writing.node_role_policies import select_managed_policies
-from advisor.formats.aws.writing.resource_selection import filter_pools_by_form, uses_access_entries
 from advisor.formats.cloudformation.eks.cluster import build_node_access_entry
 from advisor.formats.exporting.draft import (
     ExportDraft,
     is_windows_pool,
 )
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
 
 
 def build_controller_role(draft: ExportDraft, identity: ControllerIdentity) -> dict[str, Value]:

@@ -7,25 +7,25 @@ from dataclasses import replace
 from functools import partial
 
 from advisor.formats.aws.writing.access_entries import describe_listed_roles
-from advisor.formats.aws.writing.account import is_imported_stack, list_stack_tag_options
-from advisor.formats.aws.writing.api_access import describe_disconnection
-from advisor.formats.aws.writing.features import get_control_plane_log_group, list_node_group_pools
-from advisor.formats.aws.writing.in_cluster import (
+from advisor.formats.aws.writing.addons.in_cluster import (
     describe_eks_deployment,
     describe_self_managed_upgrades,
 )
-from advisor.formats.aws.writing.installation import (
+from advisor.formats.aws.writing.addons.installation import (
     format_kubeconfig_command,
     list_unprotect_commands,
 )
-from advisor.formats.aws.writing.logical_ids import ADMIN, VERSION
-from advisor.formats.aws.writing.network_step import build_additions_step
+from advisor.formats.aws.writing.features import get_control_plane_log_group, list_node_group_pools
+from advisor.formats.aws.writing.network.api_access import describe_disconnection
+from advisor.formats.aws.writing.network.network_step import build_additions_step
 from advisor.formats.aws.writing.resource_selection import (
     creates_kms_key,
     get_compute_form,
     uses_access_entries,
 )
-from advisor.formats.aws.writing.stack_template import (
+from advisor.formats.aws.writing.stacks.account import is_imported_stack, list_stack_tag_options
+from advisor.formats.aws.writing.stacks.logical_ids import ADMIN, VERSION
+from advisor.formats.aws.writing.stacks.template import (
     MAX_INLINE_BYTES,
     CloudFormationTemplate,
     describe_template_bucket,

@@ -6,20 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.amis import (
-    choose_ami_type,
-    get_custom_ami,
-    get_data_device,
-    split_ami_parameter_path,
-)
-from advisor.formats.aws.writing.auto_scaling import (
-    DRAIN_HOOK,
-    list_eks_group_tags,
-    to_cloudformation_tags,
-)
-from advisor.formats.aws.writing.cluster_subnets import limit_cluster_zones
-from advisor.formats.aws.writing.efa import list_efa_interfaces
-from advisor.formats.aws.writing.fargate import list_addon_profiles
+from advisor.formats.aws.writing.addons.fargate import list_addon_profiles
 from advisor.formats.aws.writing.features import (
     ComputeForm,
     has_node_auto_repair,
@@ -29,22 +16,32 @@ from advisor.formats.aws.writing.iam_policies import (
     build_managed_policy_arn,
     build_service_trust_policy,
 )
-from advisor.formats.aws.writing.intrinsics import (
-    Value,
-    build_cfn_resource,
-    drop_unset_properties,
-    get_att,
-    ref,
-    sub,
-    to_logical_id,
+from advisor.formats.aws.writing.network.cluster_subnets import limit_cluster_zones
+from advisor.formats.aws.writing.network.stack_network import TemplateNetwork
+from advisor.formats.aws.writing.nodes.amis import (
+    choose_ami_type,
+    get_custom_ami,
+    get_data_device,
+    split_ami_parameter_path,
 )
-from advisor.formats.aws.writing.logical_ids import CLUSTER, KEY_NAME, NODE_ROLE, SSH_GROUP, VERSION
-from advisor.formats.aws.writing.pools import (
+from advisor.formats.aws.writing.nodes.auto_scaling import (
+    DRAIN_HOOK,
+    list_eks_group_tags,
+    to_cloudformation_tags,
+)
+from advisor.formats.aws.writing.nodes.efa import list_efa_interfaces
+from advisor.formats.aws.writing.nodes.pools import (
     EKS_TAINT_EFFECTS,
     get_allowed_node_labels,
     get_fargate_profile_name,
     get_valid_taints,
 )
+from advisor.formats.aws.writing.nodes.root_volumes import (
+    cap_iops,
+    cap_throughput,
+    choose_bootable_volume_type,
+)
+from advisor.formats.aws.writing.nodes.user_data import build_node_user_data
 from advisor.formats.aws.writing.resource_selection import (
     NODE_JOIN_SECONDS,
     filter_pools_by_form,
@@ -54,20 +51,29 @@ from advisor.formats.aws.writing.resource_selection import (
     needs_spot_split,
     uses_termination_handler,
 )
-from advisor.formats.aws.writing.root_volumes import (
-    cap_iops,
-    cap_throughput,
-    choose_bootable_volume_type,
+from advisor.formats.aws.writing.stacks.intrinsics import (
+    Value,
+    build_cfn_resource,
+    drop_unset_properties,
+    get_att,
+    ref,
+    sub,
+    to_logical_id,
 )
-from advisor.formats.aws.writing.stack_network import TemplateNetwork
-from advisor.formats.aws.writing.stack_template import (
+from advisor.formats.aws.writing.stacks.logical_ids import (
+    CLUSTER,
+    KEY_NAME,
+    NODE_ROLE,
+    SSH_GROUP,
+    VERSION,
+)
+from advisor.formats.aws.writing.stacks.template import (
     MAX_PARAMETERS,
     add_count_parameter,
     describe_node_count,
     reserve_logical_id,
     to_tag_list,
 )
-from advisor.formats.aws.writing.user_data import build_node_user_data
 from advisor.formats.exporting.draft import (
     ExportDraft,
     ExportedNodeGroup,
@@ -77,7 +83,7 @@ from advisor.formats.exporting.draft import (
     split_pool_into_groups,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import SubnetRole, TaintEffect
 from advisor.plan.layout import pool_zones
 

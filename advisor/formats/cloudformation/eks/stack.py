@@ -8,27 +8,27 @@ from advisor.formats.aws.network_record import (
     RECORD_KEY,
     build_network_record,
 )
-from advisor.formats.aws.writing.account import add_account_settings
-from advisor.formats.aws.writing.addon_selection import (
-    SelectedAddon,
-    list_addons_after_nodes,
-    list_addons_before_nodes,
-)
-from advisor.formats.aws.writing.identities import (
+from advisor.formats.aws.writing.addons.identities import (
     ControllerIdentity,
     CredentialSource,
     choose_credential_source,
     list_controller_identities,
 )
-from advisor.formats.aws.writing.interruptions import build_interruption_queue
-from advisor.formats.aws.writing.intrinsics import Value, get_att, ref
+from advisor.formats.aws.writing.addons.selection import (
+    SelectedAddon,
+    list_addons_after_nodes,
+    list_addons_before_nodes,
+)
 from advisor.formats.aws.writing.log_key import LOG_KEY, build_log_key_resources, encrypt_log_groups
-from advisor.formats.aws.writing.logical_ids import CLUSTER, OIDC, QUEUE
-from advisor.formats.aws.writing.node_class import NODE_CLASS_ROLE_ID, NODE_CLASS_ROLE_OUTPUT
-from advisor.formats.aws.writing.pools import reject_windows_on_arm
+from advisor.formats.aws.writing.network.stack_network import TemplateNetwork, build_network
+from advisor.formats.aws.writing.nodes.interruptions import build_interruption_queue
+from advisor.formats.aws.writing.nodes.node_class import NODE_CLASS_ROLE_ID, NODE_CLASS_ROLE_OUTPUT
+from advisor.formats.aws.writing.nodes.pools import reject_windows_on_arm
 from advisor.formats.aws.writing.resource_selection import needs_oidc_provider, uses_access_entries
-from advisor.formats.aws.writing.stack_network import TemplateNetwork, build_network
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate
+from advisor.formats.aws.writing.stacks.account import add_account_settings
+from advisor.formats.aws.writing.stacks.intrinsics import Value, get_att, ref
+from advisor.formats.aws.writing.stacks.logical_ids import CLUSTER, OIDC, QUEUE
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate
 from advisor.formats.cloudformation.eks import addons, cluster
 from advisor.formats.cloudformation.eks.access import (
     build_access_conditions,
@@ -43,8 +43,8 @@ from advisor.formats.cloudformation.eks.node_groups import (
     build_ssh_access,
 )
 from advisor.formats.exporting.draft import ExportDraft
-from advisor.model.protections import list_encrypted_log_groups
-from advisor.plan.pod_subnets import uses_pod_node_class
+from advisor.model.queries.protections import list_encrypted_log_groups
+from advisor.plan.network.pod_subnets import uses_pod_node_class
 
 
 def build_stack(draft: ExportDraft) -> CloudFormationTemplate:

@@ -8,13 +8,13 @@ from typing import Any, Final, NamedTuple
 from advisor.formats.aws.resource_types import ACCESS_ENTRY
 from advisor.formats.aws.steps.access import ACCESS, AccessChange, format_update_query
 from advisor.formats.aws.writing.access_entries import AccessEntry, list_access_entries
-from advisor.formats.aws.writing.logical_ids import (
+from advisor.formats.aws.writing.stacks.logical_ids import (
     ADMIN,
     ADMIN_ENTRY,
     get_entry_logical_id,
     get_entry_parameter,
 )
-from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.cloudformation.planner.libraries import STACK_ACCESS
 from advisor.formats.cloudformation.stack_update import evaluate_resources, select_resources
 from advisor.formats.exporting.history import History

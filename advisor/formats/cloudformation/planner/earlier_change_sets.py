@@ -11,8 +11,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.resource_types import NODEGROUP
-from advisor.formats.aws.writing.added_cidrs import ask_to_add_cidrs, plan_cidr_wait
-from advisor.formats.aws.writing.stack_steps import DEPLOY, Stack, ask_for_review
+from advisor.formats.aws.writing.network.added_cidrs import ask_to_add_cidrs, plan_cidr_wait
+from advisor.formats.aws.writing.stacks.steps import DEPLOY, Stack, ask_for_review
 from advisor.formats.cloudformation.planner.libraries import UPDATES
 from advisor.formats.cloudformation.planner.node_counts import VERSION_PROPERTIES
 from advisor.formats.cloudformation.stack_update import (

@@ -7,13 +7,13 @@ from dataclasses import replace
 from typing import Any
 
 from advisor.formats.aws.steps.cluster import build_variables
-from advisor.formats.aws.writing.account import is_imported_stack, list_stack_tag_options
-from advisor.formats.aws.writing.stack_steps import BUCKET, list_template_flags, require_values
-from advisor.formats.aws.writing.stack_template import (
+from advisor.formats.aws.writing.stacks.account import is_imported_stack, list_stack_tag_options
+from advisor.formats.aws.writing.stacks.steps import BUCKET, list_template_flags, require_values
+from advisor.formats.aws.writing.stacks.template import (
     CloudFormationTemplate,
     describe_template_bucket,
 )
-from advisor.formats.aws.writing.stack_updates import INGRESS_RULE, keep_logical_ids
+from advisor.formats.aws.writing.stacks.updates import INGRESS_RULE, keep_logical_ids
 from advisor.formats.cloudformation.planner.earlier_change_sets import track_combined_updates
 from advisor.formats.cloudformation.planner.lifecycle import (
     ADMIN_CONF,

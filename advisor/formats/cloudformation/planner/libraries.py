@@ -3,7 +3,7 @@
 from typing import Final
 
 from advisor.formats.aws.steps.access import ACCESS
-from advisor.formats.aws.writing.stack_steps import STACKS
+from advisor.formats.aws.writing.stacks.steps import STACKS
 from advisor.formats.exporting.cluster_steps.capacity import CAPACITY
 from advisor.formats.exporting.cluster_steps.common import COMMON
 from advisor.formats.steps.library import Library

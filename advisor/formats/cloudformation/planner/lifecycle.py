@@ -9,15 +9,18 @@ from advisor.formats.aws.steps.access import grant_creator_access
 from advisor.formats.aws.steps.cluster import connect_to_cluster, log_in
 from advisor.formats.aws.steps.private_api import require_private_api, warn_of_public_api
 from advisor.formats.aws.writing.access_entries import list_access_entries
-from advisor.formats.aws.writing.api_access import describe_api_host, describe_private_endpoint
-from advisor.formats.aws.writing.logical_ids import get_entry_parameter
-from advisor.formats.aws.writing.stack_steps import (
+from advisor.formats.aws.writing.network.api_access import (
+    describe_api_host,
+    describe_private_endpoint,
+)
+from advisor.formats.aws.writing.stacks.logical_ids import get_entry_parameter
+from advisor.formats.aws.writing.stacks.steps import (
     DEPLOY,
     Stack,
     list_override_flags,
     require_values,
 )
-from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.cloudformation.planner.libraries import KUBECONFIG, STACK_ACCESS
 from advisor.formats.cloudformation.stack_update import list_required_parameters
 from advisor.formats.exporting.draft import ExportDraft

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, NODEGROUP
-from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.cloudformation.planner.libraries import UPDATES
 from advisor.formats.cloudformation.stack_update import evaluate_resources, select_resources
 from advisor.formats.exporting.cluster_steps.capacity import CAPACITY

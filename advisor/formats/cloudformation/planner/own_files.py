@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from advisor.formats.aws.resource_types import ACCESS_ENTRY, EKS_CLUSTER
 from advisor.formats.aws.steps.cluster import connect_to_cluster
-from advisor.formats.aws.writing.stack_steps import CLUSTER_STACK, Stack, look_up_stack
+from advisor.formats.aws.writing.stacks.steps import CLUSTER_STACK, Stack, look_up_stack
 from advisor.formats.cloudformation.planner.access import find_entries
 from advisor.formats.cloudformation.planner.steps import (
     StackState,

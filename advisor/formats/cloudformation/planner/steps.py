@@ -7,9 +7,9 @@ from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP
 from advisor.formats.aws.steps.private_api import plan_closing
-from advisor.formats.aws.writing.added_cidrs import track_added_cidrs
-from advisor.formats.aws.writing.stack_steps import Stack
-from advisor.formats.aws.writing.vpc import creates_vpc
+from advisor.formats.aws.writing.network.added_cidrs import track_added_cidrs
+from advisor.formats.aws.writing.network.vpc import creates_vpc
+from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.cloudformation.planner.access import plan_access_update
 from advisor.formats.cloudformation.planner.earlier_change_sets import associate_cidrs_first
 from advisor.formats.cloudformation.planner.template_update import (

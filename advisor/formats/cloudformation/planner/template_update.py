@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP, NODEGROUP
-from advisor.formats.aws.writing.stack_steps import (
+from advisor.formats.aws.writing.stacks.steps import (
     BUCKET,
     DEPLOY,
     Stack,

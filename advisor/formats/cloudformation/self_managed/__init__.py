@@ -11,7 +11,7 @@ from dataclasses import replace
 from functools import partial
 
 from advisor.catalog import Catalog
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, render_export
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate, render_export
 from advisor.formats.bundle.coverage import add_deployment_coverage
 from advisor.formats.bundle.files import complete_export
 from advisor.formats.cloudformation.deployment_text import build_deploy_command

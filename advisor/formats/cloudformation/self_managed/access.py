@@ -7,14 +7,15 @@ from typing import Any, Final
 
 from advisor.addons.cluster import HUBBLE_PORT, NODE_EXPORTER_PORT, runs_prometheus
 from advisor.formats.aws.writing import iam_policies as policies
-from advisor.formats.aws.writing.addon_statements import build_addon_statements
+from advisor.formats.aws.writing.addons.statements import build_addon_statements
 from advisor.formats.aws.writing.iam_policies import (
     build_allow_statement,
     build_managed_policy_arn,
     build_policy_document,
     build_service_trust_policy,
 )
-from advisor.formats.aws.writing.intrinsics import (
+from advisor.formats.aws.writing.network.stack_network import TemplateNetwork
+from advisor.formats.aws.writing.stacks.intrinsics import (
     Value,
     build_cfn_resource,
     get_att,
@@ -24,8 +25,7 @@ from advisor.formats.aws.writing.intrinsics import (
     sub,
     to_logical_id,
 )
-from advisor.formats.aws.writing.stack_network import TemplateNetwork
-from advisor.formats.aws.writing.stack_template import to_tag_list
+from advisor.formats.aws.writing.stacks.template import to_tag_list
 from advisor.formats.cloudformation.self_managed.monitoring import build_metric_statement
 from advisor.formats.cloudformation.self_managed.resource_selection import (
     API,

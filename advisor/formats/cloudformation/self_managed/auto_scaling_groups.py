@@ -9,8 +9,12 @@ from __future__ import annotations
 from typing import Any, Final
 
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.auto_scaling import list_autoscaler_tags, to_cloudformation_tags
-from advisor.formats.aws.writing.intrinsics import (
+from advisor.formats.aws.writing.network.stack_network import TemplateNetwork
+from advisor.formats.aws.writing.nodes.auto_scaling import (
+    list_autoscaler_tags,
+    to_cloudformation_tags,
+)
+from advisor.formats.aws.writing.stacks.intrinsics import (
     Value,
     build_cfn_resource,
     drop_unset_properties,
@@ -18,8 +22,7 @@ from advisor.formats.aws.writing.intrinsics import (
     ref,
     to_logical_id,
 )
-from advisor.formats.aws.writing.stack_network import TemplateNetwork
-from advisor.formats.aws.writing.stack_template import (
+from advisor.formats.aws.writing.stacks.template import (
     add_count_parameter,
     describe_node_count,
     reserve_logical_id,
@@ -59,7 +62,7 @@ from advisor.formats.kubeadm.draft import (
     list_etcd_nodes,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 
 SIGNAL_TIMEOUT: Final = "PT40M"
 """How long CloudFormation waits for an instance to signal that it joined the cluster."""

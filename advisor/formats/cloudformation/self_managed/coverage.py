@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.aws.writing.features import round_up_log_retention
-from advisor.formats.aws.writing.vpc import (
+from advisor.formats.aws.writing.network.vpc import (
     creates_private_subnets,
     creates_vpc,
     list_endpoint_services,
@@ -52,7 +52,7 @@ from advisor.formats.kubeadm.coverage import (
 )
 from advisor.formats.kubeadm.coverage_cluster import build_cluster_coverage
 from advisor.formats.kubeadm.draft import KubeadmDraft, is_dual_stack
-from advisor.model.infrastructure import NodePool, Volume
+from advisor.model.sections.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import (
     ApiLoadBalancer,
     ImageFamily,
@@ -63,7 +63,7 @@ from advisor.model.vocabulary import (
     Tool,
     VolumeType,
 )
-from advisor.plan.volumes import UNLISTED_VOLUME_TYPES
+from advisor.plan.nodes.volumes import UNLISTED_VOLUME_TYPES
 
 _TEMPLATE: Final = "AWS::EC2::LaunchTemplate"
 _GROUP: Final = "AWS::AutoScaling::AutoScalingGroup"

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from advisor.formats.aws.writing.api_access import describe_disconnection
-from advisor.formats.aws.writing.stack_template import (
+from advisor.formats.aws.writing.network.api_access import describe_disconnection
+from advisor.formats.aws.writing.network.vpc import list_created_endpoints
+from advisor.formats.aws.writing.stacks.template import (
     CloudFormationTemplate,
     describe_template_bucket,
     list_stack_deletion_commands,
     to_stack_name,
 )
-from advisor.formats.aws.writing.vpc import list_created_endpoints
 from advisor.formats.bundle.ami_updates import AmiUpdate, list_custom_updates
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.cloudformation.deployment_text import (

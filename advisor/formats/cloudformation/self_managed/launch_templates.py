@@ -18,7 +18,8 @@ from typing import Any, Final
 
 from advisor.addons.cluster import count_pod_hops_to_imds
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.intrinsics import (
+from advisor.formats.aws.writing.network.stack_network import TemplateNetwork
+from advisor.formats.aws.writing.stacks.intrinsics import (
     Value,
     build_cfn_resource,
     drop_unset_properties,
@@ -28,8 +29,7 @@ from advisor.formats.aws.writing.intrinsics import (
     reject_dynamic_reference,
     to_logical_id,
 )
-from advisor.formats.aws.writing.stack_network import TemplateNetwork
-from advisor.formats.aws.writing.stack_template import to_tag_list
+from advisor.formats.aws.writing.stacks.template import to_tag_list
 from advisor.formats.cloudformation.self_managed.access import (
     get_instance_profile_logical_id,
     get_security_group_logical_id,
@@ -65,10 +65,10 @@ from advisor.formats.kubeadm.cluster import (
 )
 from advisor.formats.kubeadm.draft import KubeadmDraft, list_control_plane_nodes, list_etcd_nodes
 from advisor.model.design import Design
-from advisor.model.document import emit_yaml
-from advisor.model.infrastructure import NodePool, Volume
+from advisor.model.documents.document import emit_yaml
+from advisor.model.sections.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import Architecture, VolumeType
-from advisor.plan.volumes import UBUNTU_MIN_ROOT_GIB, UNLISTED_VOLUME_TYPES, clamp_volume_gib
+from advisor.plan.nodes.volumes import UBUNTU_MIN_ROOT_GIB, UNLISTED_VOLUME_TYPES, clamp_volume_gib
 
 MAX_USER_DATA_BYTES: Final = 16_384
 """The user data size limit before Base64 encoding (EC2 User Guide)."""

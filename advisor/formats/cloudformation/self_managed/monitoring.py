@@ -11,7 +11,7 @@ from math import ceil
 from typing import Any, Final
 
 from advisor.formats.aws.writing.iam_policies import build_allow_statement
-from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, ref
+from advisor.formats.aws.writing.stacks.intrinsics import Value, build_cfn_resource, ref
 from advisor.formats.cloudformation.self_managed.resource_selection import has_etcd_backups
 from advisor.formats.cloudformation.tags import ALARM_TOPIC, METRIC_NAMESPACE
 from advisor.model.design import Design

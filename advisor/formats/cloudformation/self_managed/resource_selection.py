@@ -13,7 +13,7 @@ from advisor.formats.kubeadm.draft import (
     list_joinable_node_groups,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import Architecture, Logging, Scheme, SubnetRole, VolumeType
 
 ROOT_VOLUMES: Final = (

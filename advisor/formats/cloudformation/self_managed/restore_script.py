@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Final
 
-from advisor.formats.aws.writing.stack_template import to_stack_name
+from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.kubeadm.draft import list_control_plane_nodes, list_etcd_nodes

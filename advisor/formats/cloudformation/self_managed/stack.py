@@ -6,9 +6,9 @@ from typing import Any
 
 from advisor.errors import ExportError
 from advisor.formats.aws.writing.features import round_up_log_retention
-from advisor.formats.aws.writing.intrinsics import Value, build_cfn_resource, get_att, ref
-from advisor.formats.aws.writing.stack_network import TemplateNetwork, build_network
-from advisor.formats.aws.writing.stack_template import CloudFormationTemplate, to_tag_list
+from advisor.formats.aws.writing.network.stack_network import TemplateNetwork, build_network
+from advisor.formats.aws.writing.stacks.intrinsics import Value, build_cfn_resource, get_att, ref
+from advisor.formats.aws.writing.stacks.template import CloudFormationTemplate, to_tag_list
 from advisor.formats.cloudformation.self_managed.access import (
     build_instance_roles,
     build_security_groups,

@@ -37,7 +37,7 @@ from advisor.formats.importing.file_checks import (
     ZeroValueFiller,
     render_check_tables,
 )
-from advisor.model.labels import is_reserved_label, is_valid_label_key, is_valid_label_value
+from advisor.model.values.labels import is_reserved_label, is_valid_label_key, is_valid_label_value
 from advisor.rules import Severity
 from advisor.rules.functions import version_at_least
 

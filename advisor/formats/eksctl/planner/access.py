@@ -19,7 +19,7 @@ from advisor.formats.exporting.history import History
 from advisor.formats.reader_context import list_nested_mappings
 from advisor.formats.steps.calls import Call, Word, call_function
 from advisor.formats.steps.step import Once, Resource, Step
-from advisor.model.company import CLUSTER_ADMIN_POLICY
+from advisor.model.sections.company import CLUSTER_ADMIN_POLICY
 
 _PROVIDER: Final = "identity provider"
 

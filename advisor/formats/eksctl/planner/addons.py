@@ -11,7 +11,7 @@ from advisor.formats.exporting.history import History
 from advisor.formats.reader_context import list_nested_mappings
 from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.step import Once, Resource, Step
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 
 ADDON: Final = "add-on"
 FARGATE_PROFILE: Final = "Fargate profile"

@@ -7,13 +7,13 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.formats.aws.steps.private_api import require_private_route
-from advisor.formats.aws.writing.api_access import list_api_clients
+from advisor.formats.aws.writing.network.api_access import list_api_clients
 from advisor.formats.eksctl.planner.running_cluster import CLUSTER_PARTS, RunningCluster
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.calls import Call, call_function
 from advisor.formats.steps.step import Once, Resource, Step
 from advisor.model.design import Design
-from advisor.plan.eksctl_network import is_fully_private
+from advisor.plan.network.eksctl_network import is_fully_private
 from advisor.plan.provisioning import has_public_endpoint, vpc_exists
 
 UPDATE_ENDPOINTS: Final = "utils update-cluster-vpc-config"

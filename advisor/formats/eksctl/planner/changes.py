@@ -44,7 +44,7 @@ from advisor.formats.exporting.history import History
 from advisor.formats.exporting.live_counts import changes_zones
 from advisor.formats.steps.step import Notice, Step
 from advisor.model.design import is_imported
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 
 _AUTH_MODE: Final = "identity.eks_auth_mode"
 _EBS_ADDON: Final = "aws-ebs-csi-driver"

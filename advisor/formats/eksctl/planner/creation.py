@@ -57,9 +57,9 @@ from advisor.formats.steps.calls import Call, call_function, expand_variable
 from advisor.formats.steps.library import Library
 from advisor.formats.steps.step import Consent, Lifecycle, Phase, Prose, Step
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.vocabulary import EksAuthMode, NatMode
-from advisor.plan.eksctl_network import has_vpc_in_network_stack, is_fully_private
+from advisor.plan.network.eksctl_network import has_vpc_in_network_stack, is_fully_private
 from advisor.plan.provisioning import has_public_endpoint
 
 _LIBRARY: Final = Library(PACKAGE, "creation.sh", (EKSCTL, ACCESS))

@@ -7,13 +7,14 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
+from advisor.changes.update_behavior import UpdateBehavior, get_update_behavior
 from advisor.formats.aws.steps.cluster import build_variables, connect_to_cluster, log_in
 from advisor.formats.aws.steps.vpc_endpoints import create_vpc_endpoint, track_vpc_endpoints
-from advisor.formats.aws.writing.account import list_stack_tag_options
-from advisor.formats.aws.writing.api_access import describe_api_host
-from advisor.formats.aws.writing.stack_steps import DEPLOY, Stack
-from advisor.formats.aws.writing.stack_template import to_tag_list
-from advisor.formats.aws.writing.stack_updates import INGRESS_RULE, VPC_ENDPOINT, keep_logical_ids
+from advisor.formats.aws.writing.network.api_access import describe_api_host
+from advisor.formats.aws.writing.stacks.account import list_stack_tag_options
+from advisor.formats.aws.writing.stacks.steps import DEPLOY, Stack
+from advisor.formats.aws.writing.stacks.template import to_tag_list
+from advisor.formats.aws.writing.stacks.updates import INGRESS_RULE, VPC_ENDPOINT, keep_logical_ids
 from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.extra_endpoints import list_extra_gateway_endpoints
 from advisor.formats.eksctl.extra_files import get_endpoints_stack_name
@@ -33,9 +34,8 @@ from advisor.formats.yaml.splice import apply_edits_to_text
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
-from advisor.plan.eksctl_network import has_vpc_in_network_stack
+from advisor.plan.network.eksctl_network import has_vpc_in_network_stack
 from advisor.plan.provisioning import with_provisioner
-from advisor.update_behavior import UpdateBehavior, get_update_behavior
 
 _MANUAL_NETWORK_FIELDS: Final = {
     "network.nat.mode": "NAT gateways and their routes",

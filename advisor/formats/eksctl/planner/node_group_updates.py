@@ -10,7 +10,7 @@ import json
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
-from advisor.formats.aws.writing.pools import EKS_TAINT_EFFECTS
+from advisor.formats.aws.writing.nodes.pools import EKS_TAINT_EFFECTS
 from advisor.formats.eksctl.planner.configured_groups import ConfiguredGroup, Sizes, format_scalar
 from advisor.formats.eksctl.planner.running_cluster import NODE_GROUPS, RunningCluster
 from advisor.formats.exporting.history import NODE_GROUP, History

@@ -22,7 +22,7 @@ from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.steps.calls import Expansion, call_function
 from advisor.formats.steps.step import Consent, Notice, Once, Procedure, Prose, Step, compute_digest
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import EksAuthMode
 
 POD_NETWORK: Final = ("setting", "pod network")

@@ -9,9 +9,9 @@ from advisor.catalog import Catalog
 from advisor.changes import LossKind
 from advisor.changes.guards import run_guards
 from advisor.formats.aws.steps.cluster import build_variables, connect_to_cluster
-from advisor.formats.aws.writing.api_access import describe_api_host
-from advisor.formats.aws.writing.stack_network import get_network_stack_name
-from advisor.formats.aws.writing.stack_steps import Stack, ask_for_review, list_template_flags
+from advisor.formats.aws.writing.network.api_access import describe_api_host
+from advisor.formats.aws.writing.network.stack_network import get_network_stack_name
+from advisor.formats.aws.writing.stacks.steps import Stack, ask_for_review, list_template_flags
 from advisor.formats.editing.node_group_replacement import (
     find_eksctl_replacements,
     select_eksctl_pod_network,

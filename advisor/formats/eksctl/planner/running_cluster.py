@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 from advisor.formats.aws.network_stack_names import RENDER_SCRIPT, VPC_CIDR_PLACEHOLDER
 from advisor.formats.aws.steps.access import ACCESS
 from advisor.formats.aws.steps.cluster import EKS
-from advisor.formats.aws.writing.stack_steps import STACKS
+from advisor.formats.aws.writing.stacks.steps import STACKS
 from advisor.formats.exporting.cluster_steps.capacity import CAPACITY
 from advisor.formats.exporting.cluster_steps.common import COMMON, call_aws
 from advisor.formats.importing.placeholders import iter_scalars

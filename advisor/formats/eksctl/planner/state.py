@@ -12,7 +12,7 @@ from advisor.formats.eksctl.draft import EksctlExportContext
 from advisor.formats.eksctl.planner.configured_groups import ConfiguredGroup, list_configured_groups
 from advisor.formats.eksctl.planner.running_cluster import ConfigFile, RunningCluster
 from advisor.model.design import Design, is_imported
-from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.plan.network.pod_subnets import list_pod_subnets
 
 
 class ClusterState(NamedTuple):

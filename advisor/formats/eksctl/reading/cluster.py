@@ -29,7 +29,7 @@ from advisor.formats.reader_context import (
     slugify_name,
 )
 from advisor.formats.yaml.documents import Tree
-from advisor.model.infrastructure import Placement
+from advisor.model.sections.infrastructure import Placement
 from advisor.model.vocabulary import (
     ControlPlaneLog,
     ControlPlaneTier,

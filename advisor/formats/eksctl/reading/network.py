@@ -17,7 +17,7 @@ from advisor.formats.reader_context import (
     parse_cidr,
 )
 from advisor.model.vocabulary import IpFamily, NatMode, SubnetRole
-from advisor.plan.eksctl_network import (
+from advisor.plan.network.eksctl_network import (
     REQUIRED_ENDPOINTS,
 )
 from advisor.plan.provisioning import (

@@ -7,13 +7,13 @@ from typing import Final
 
 from advisor.addons.cluster import ANSWER_FIELDS
 from advisor.addons.resolution import PLACEHOLDER
-from advisor.decisions.placeholders import is_example_cidr
+from advisor.decisions.patches.placeholders import is_example_cidr
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import has_dns_zone
 from advisor.formats.exporting.private_api import lacks_client_cidr
 from advisor.formats.exporting.result import Placeholder
-from advisor.model.api_clients import get_api_client_field
 from advisor.model.design import Design
+from advisor.model.queries.api_clients import get_api_client_field
 from advisor.model.vocabulary import Scheme
 
 UNSET_PREFIX: Final = "YOUR-"
@@ -50,7 +50,7 @@ def list_placeholders(deployment: Deployment) -> tuple[Placeholder, ...]:
 
 
 def _find_placeholders(deployment: Deployment) -> Iterator[Placeholder]:
-    from advisor.decisions.placeholders import EXAMPLE_HOSTED_ZONE, is_example_bucket
+    from advisor.decisions.patches.placeholders import EXAMPLE_HOSTED_ZONE, is_example_bucket
 
     design, installation = deployment.design, deployment.installation
     for cidr in _list_example_cidrs(design) if deployment.restricts_api_access else ():

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from advisor.model.design import Design
-from advisor.plan.failover import Failover, TrafficSwitch, plan_failover
+from advisor.plan.regions.failover import Failover, TrafficSwitch, plan_failover
 
 
 class Routing(NamedTuple):

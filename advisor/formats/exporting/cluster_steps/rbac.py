@@ -12,10 +12,10 @@ from advisor.formats.exporting.cluster_steps.common import COMMON, PACKAGE
 from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.library import Library
 from advisor.formats.steps.step import Step
-from advisor.model.assumed_fields import is_assumed
-from advisor.model.company import list_role_namespaces
 from advisor.model.design import Design
-from advisor.plan.namespaces import ENFORCE_LABEL, get_enforced_level
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.sections.company import list_role_namespaces
+from advisor.plan.pods.namespaces import ENFORCE_LABEL, get_enforced_level
 
 _RBAC: Final = Library(PACKAGE, "rbac.sh", (COMMON,))
 

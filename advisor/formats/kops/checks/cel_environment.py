@@ -36,8 +36,8 @@ from advisor.formats.kops.checks.parsers import (
 )
 from advisor.formats.kops.checks.searches import SEARCHES, subnet_type_supports_egress
 from advisor.formats.kops.releases import load_field_types
-from advisor.model.cidrs import networks_overlap
-from advisor.model.labels import (
+from advisor.model.values.cidrs import networks_overlap
+from advisor.model.values.labels import (
     is_dns_subdomain,
     is_reserved_label,
     is_valid_label_key,

@@ -10,7 +10,7 @@ from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
 from itertools import pairwise
 from typing import Any, Final, NoReturn
 
-from advisor.model.labels import is_valid_label_key, is_valid_label_value
+from advisor.model.values.labels import is_valid_label_key, is_valid_label_value
 from advisor.patterns import LazyPattern
 
 Network = IPv4Network | IPv6Network

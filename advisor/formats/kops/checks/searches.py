@@ -26,7 +26,7 @@ from advisor.formats.kops.checks.parsers import (
     parse_tolerant_semver,
     resolve_int_or_percent,
 )
-from advisor.model.cidrs import networks_overlap
+from advisor.model.values.cidrs import networks_overlap
 
 _DNS_OFFSET: Final = 10  # the tenth address of the service range is cluster DNS
 _UTILITY_PREFIX_BITS: Final = 3  # extra prefix bits: kops splits one block into 8 utility subnets

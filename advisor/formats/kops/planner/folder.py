@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from advisor.formats.aws.network_stack_names import ENDPOINTS_FILE
-from advisor.formats.aws.writing.account import list_stack_tag_options
-from advisor.formats.aws.writing.api_access import describe_api_host
-from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.aws.writing.network.api_access import describe_api_host
+from advisor.formats.aws.writing.stacks.account import list_stack_tag_options
+from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.exporting.change_plan import ChangePlan, parse_file
 from advisor.formats.exporting.cluster_steps.common import call_aws
 from advisor.formats.exporting.folder import INSTALL

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.formats.aws.steps.private_api import track_closing
-from advisor.formats.aws.writing.api_access import describe_private_endpoint
+from advisor.formats.aws.writing.network.api_access import describe_private_endpoint
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.draft import uses_cluster_autoscaler
 from advisor.formats.exporting.history import NODE_GROUP, History

@@ -6,7 +6,7 @@ from typing import Any
 
 from advisor.formats.kops.reader import KopsImportContext, KopsInstanceGroup
 from advisor.formats.reader_context import get_nested
-from advisor.plan.device_plugins import DevicePlugin
+from advisor.plan.nodes.device_plugins import DevicePlugin
 from advisor.plan.presence import SOFTWARE_FIELD
 
 # These settings have no design field, so they are looked at without being marked as read.

@@ -7,8 +7,8 @@ from typing import Final
 from advisor.formats.importing.user_access import AccessCollector
 from advisor.formats.kops.reader import KopsImportContext
 from advisor.formats.reader_context import DocumentView
-from advisor.model.arns import parse_iam_arn
-from advisor.model.company import GROUP_PREFIX
+from advisor.model.sections.company import GROUP_PREFIX
+from advisor.model.values.arns import parse_iam_arn
 from advisor.model.vocabulary import Permissions
 
 MASTERS: Final = "system:masters"

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
-from advisor.formats.aws.writing.api_access import describe_api_host
+from advisor.formats.aws.writing.network.api_access import describe_api_host
 from advisor.formats.exporting.change_plan import ChangePlan, parse_file
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.node_replacement import track_pod_addresses

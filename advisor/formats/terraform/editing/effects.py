@@ -1,7 +1,8 @@
 """What Terraform does to a running cluster when an argument changes.
 
 The facts are in ``data/terraform_changes.json``. An argument without a row has an unknown effect.
-They decide which edits are written. The class of a change comes from ``advisor.update_behavior``.
+They decide which edits are written. The class of a change comes from
+``advisor.changes.update_behavior``.
 """
 
 from __future__ import annotations
@@ -12,8 +13,8 @@ from enum import StrEnum
 from functools import cache
 from typing import Final, NamedTuple
 
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.resources import find_bundled_directory
-from advisor.update_behavior import UpdateBehavior
 
 
 class Effect(StrEnum):

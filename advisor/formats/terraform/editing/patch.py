@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.changes import EditFacts, merge_edit_facts
 from advisor.changes.transition import Transition
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.errors import AdvisorError
 from advisor.formats.base import FieldEdit
 from advisor.formats.import_result import ImportResult, ValueOrigin
@@ -32,7 +33,6 @@ from advisor.formats.terraform.reading.static_plan import find_first_syntax_erro
 from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design
-from advisor.update_behavior import UpdateBehavior
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog

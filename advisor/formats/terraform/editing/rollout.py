@@ -18,7 +18,7 @@ from advisor.formats.terraform.editing.planner import PlannedChange
 from advisor.formats.terraform.editing.version_pins import Configuration
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 
 _ROLLING_EFFECTS: Final = (Effect.LAUNCH_TEMPLATE, Effect.ROLLING_UPDATE)
 _CREATED_FIRST: Final = "The new group is created first"

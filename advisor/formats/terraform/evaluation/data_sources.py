@@ -11,7 +11,7 @@ from advisor.formats.aws.partitions import get_aws_partition
 from advisor.formats.terraform.hcl.type_system import STRING, collection_of
 from advisor.formats.terraform.hcl.values import HclValue, unknown_from
 from advisor.formats.terraform.policy_documents import evaluate_policy_document
-from advisor.model.infrastructure import Placement
+from advisor.model.sections.infrastructure import Placement
 
 _USUAL_ZONE_COUNT: Final = 3
 _NEUTRAL_FILTERS: Final = {

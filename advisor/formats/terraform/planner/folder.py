@@ -8,8 +8,11 @@ from advisor.formats.aws.steps.access import grant_creator_access
 from advisor.formats.aws.steps.cluster import build_variables, connect_to_cluster, log_in
 from advisor.formats.aws.steps.private_api import require_private_api, warn_of_public_api
 from advisor.formats.aws.writing.access_entries import list_access_entries
-from advisor.formats.aws.writing.api_access import describe_api_host, describe_private_endpoint
 from advisor.formats.aws.writing.features import list_node_group_pools
+from advisor.formats.aws.writing.network.api_access import (
+    describe_api_host,
+    describe_private_endpoint,
+)
 from advisor.formats.exporting.change_plan import ChangePlan
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History

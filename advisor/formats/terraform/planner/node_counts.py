@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from advisor.formats.aws.writing.amis import choose_ami_type, get_custom_ami
 from advisor.formats.aws.writing.features import ComputeForm
+from advisor.formats.aws.writing.nodes.amis import choose_ami_type, get_custom_ami
 from advisor.formats.aws.writing.resource_selection import get_compute_form
 from advisor.formats.exporting.draft import ExportDraft, ExportedNodeGroup, uses_cluster_autoscaler
 from advisor.formats.exporting.history import History
@@ -24,7 +24,7 @@ from advisor.formats.steps.step import Consent, Once, Prose, Step
 from advisor.formats.terraform.planner.plans import TERRAFORM
 from advisor.formats.terraform.writing.nodes import NodeGroupResource, plan_node_group_resources
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 
 _WHY: Final = f"Set the sizes that Terraform ignores. {KEEPS_LIVE_COUNTS} {SCALE_IN_WARNING}"
 

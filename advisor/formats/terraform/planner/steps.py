@@ -9,17 +9,17 @@ from typing import Final, NamedTuple
 from advisor.formats.aws.steps.access import AccessChange
 from advisor.formats.aws.steps.private_api import plan_closing
 from advisor.formats.aws.writing.access_entries import list_access_entries
-from advisor.formats.aws.writing.added_cidrs import (
+from advisor.formats.aws.writing.features import ComputeForm
+from advisor.formats.aws.writing.network.added_cidrs import (
     ask_to_add_cidrs,
     plan_cidr_wait,
     track_added_cidrs,
 )
-from advisor.formats.aws.writing.features import ComputeForm
+from advisor.formats.aws.writing.network.vpc import creates_vpc
 from advisor.formats.aws.writing.resource_selection import (
     filter_pools_by_form,
     uses_termination_handler,
 )
-from advisor.formats.aws.writing.vpc import creates_vpc
 from advisor.formats.exporting.cluster_steps.older_nodes import replace_older_nodes
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.history import History

@@ -14,7 +14,7 @@ from advisor.formats.aws.declarations.recorder import (
 from advisor.formats.aws.values import UnknownValue
 from advisor.formats.terraform.reading.kubernetes_objects import read_helm_release
 from advisor.formats.terraform.references import TerraformResourceInstance, Tree
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 _UNKNOWN: Final = UnknownValue("Helm values are not read")
 

@@ -32,7 +32,7 @@ from advisor.formats.terraform.reading.kubernetes_resources import (
     guess_kind,
 )
 from advisor.formats.terraform.references import TerraformResourceInstance
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 if TYPE_CHECKING:
     from advisor.formats.terraform.hcl.values import SourceRanges

@@ -14,7 +14,7 @@ from advisor.formats.objects.inventory import IamRole, Inventory, KubernetesObje
 from advisor.formats.terraform.module_model import EKS_MODULE, parse_module_source
 from advisor.formats.terraform.reading.kubernetes_objects import read_arguments
 from advisor.formats.terraform.references import TerraformResourceInstance, Tree
-from advisor.model.position import Position
+from advisor.model.values.position import Position
 
 if TYPE_CHECKING:
     from advisor.formats.terraform.hcl.values import SourceRanges

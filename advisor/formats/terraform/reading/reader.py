@@ -14,7 +14,7 @@ from advisor.formats.reader_context import DesignRecorder
 from advisor.formats.terraform.reading.to_resources import load_resources
 from advisor.formats.terraform.reading.unknown_fields import mark_unknown_fields
 from advisor.formats.yaml.documents import Tree
-from advisor.model.infrastructure import Placement
+from advisor.model.sections.infrastructure import Placement
 from advisor.model.vocabulary import NatMode, Tool
 
 if TYPE_CHECKING:

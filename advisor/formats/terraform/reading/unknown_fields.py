@@ -15,7 +15,7 @@ from advisor.formats.import_result import ImportedField, Place, ValueOrigin
 from advisor.formats.reader_context import DesignRecorder, parse_addon_configuration
 from advisor.formats.terraform.references import Tree, UnknownArgument
 from advisor.formats.terraform.resource_types import RESOURCE_TYPES, to_terraform_argument
-from advisor.model.assumed_fields import is_path_prefix, split_field_path
+from advisor.model.imported.assumed_fields import is_path_prefix, split_field_path
 
 COUNT: Final = "count"
 """Stands for the existence of a resource, whether ``count`` or ``for_each`` decides it."""

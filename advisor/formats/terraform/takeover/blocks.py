@@ -17,7 +17,7 @@ from advisor.formats.terraform.hcl.writer import (
     resource_block,
 )
 from advisor.formats.terraform.takeover.resources import ADDON, CLUSTER, LOG_GROUP, NODE_GROUP
-from advisor.model.running_resource import RunningResource
+from advisor.model.sections.running_resource import RunningResource
 from advisor.model.text import printable
 
 _MAP_ARGUMENTS: Final = frozenset({"tags", "labels"})

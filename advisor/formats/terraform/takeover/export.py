@@ -28,8 +28,8 @@ from advisor.formats.terraform.takeover.instructions import PATCH, build_header
 from advisor.formats.terraform.takeover.resources import has_recorded_settings, list_resources
 from advisor.formats.terraform.writing.coverage import build_coverage_table
 from advisor.formats.terraform.writing.settings import BACKEND_TEMPLATE, build_settings_blocks
-from advisor.model.baseline import read_baseline
 from advisor.model.design import Design
+from advisor.model.documents.baseline import read_baseline
 
 _PROVIDER: Final = ">= 6.46, < 7.0"
 """Older providers lack arguments that a running cluster can have, such as ``update_strategy``."""

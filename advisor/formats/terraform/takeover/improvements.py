@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.formats.aws.writing.features import TIERS
-from advisor.formats.aws.writing.pools import EKS_TAINT_EFFECTS
+from advisor.formats.aws.writing.nodes.pools import EKS_TAINT_EFFECTS
 from advisor.formats.coverage import Field, fields
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.reader_context import slugify_name
@@ -19,7 +19,7 @@ from advisor.formats.terraform.takeover.blocks import AddressedResource
 from advisor.formats.terraform.takeover.resources import ADDON, CLUSTER, LOG_GROUP, NODE_GROUP
 from advisor.formats.terraform.writing.nodes import plan_node_group_resources
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 
 _POOL: Final = "nodes.pools[]."
 _ABSENT: Final = object()

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from advisor.formats.reader_context import slugify_name
 from advisor.model.design import Design
-from advisor.model.running_resource import RunningResource
+from advisor.model.sections.running_resource import RunningResource
 from advisor.versions import minor_version
 
 CLUSTER: Final = "aws_eks_cluster"

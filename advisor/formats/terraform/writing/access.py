@@ -20,8 +20,8 @@ from advisor.formats.terraform.hcl.writer import (
 )
 from advisor.formats.terraform.resource_types import EXISTING_ENTRIES, OTHER_GROUPS_VARIABLE
 from advisor.formats.terraform.writing.naming import NAME_VARIABLE
-from advisor.model.company import OIDC_PREFIX
 from advisor.model.design import Design
+from advisor.model.sections.company import OIDC_PREFIX
 
 ENTRIES: Final = "aws_eks_access_entry.admins"
 PROVIDER: Final = "aws_eks_identity_provider_config.this"

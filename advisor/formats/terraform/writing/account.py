@@ -16,7 +16,7 @@ from advisor.formats.terraform.hcl.writer import (
     TopLevelBlock,
 )
 from advisor.formats.terraform.writing.naming import NAME_VARIABLE
-from advisor.model.company import Account
+from advisor.model.sections.company import Account
 
 _GROUP_TAGS: Final = NestedBlock(
     for_each=HclExpression("local.tags"),

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any, Final
 
-from advisor.formats.aws.writing import addon_selection as shared
-from advisor.formats.aws.writing.addon_selection import SelectedAddon
+from advisor.formats.aws.writing.addons import selection as shared
+from advisor.formats.aws.writing.addons.identities import CredentialSource, choose_credential_source
+from advisor.formats.aws.writing.addons.selection import SelectedAddon
 from advisor.formats.aws.writing.iam_policies import build_policy_document
-from advisor.formats.aws.writing.identities import CredentialSource, choose_credential_source
 from advisor.formats.aws.writing.pod_networking import add_eni_configs
 from advisor.formats.aws.writing.resource_selection import needs_interruption_queue
 from advisor.formats.exporting.draft import ExportDraft
@@ -31,7 +31,7 @@ from advisor.formats.terraform.writing.iam import (
 from advisor.formats.terraform.writing.naming import shorten_name
 from advisor.formats.terraform.writing.pod_subnets import refer_to_pod_subnet
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.vocabulary import Interruption
 
 _CLUSTER: Final = HclExpression("aws_eks_cluster.this.name")

@@ -8,13 +8,6 @@ from typing import Any, Final
 
 from advisor.formats.aws.partitions import get_aws_partition
 from advisor.formats.aws.writing.access_entries import format_policy_arn
-from advisor.formats.aws.writing.api_access import list_api_clients
-from advisor.formats.aws.writing.auto_mode import has_built_in_node_pools, list_built_in_node_pools
-from advisor.formats.aws.writing.auto_mode_tags import (
-    TAG_POLICY_NAME,
-    has_auto_mode_tags,
-    list_tag_statements,
-)
 from advisor.formats.aws.writing.features import (
     TIERS,
     allows_hybrid_nodes,
@@ -25,6 +18,16 @@ from advisor.formats.aws.writing.features import (
     list_node_group_pools,
 )
 from advisor.formats.aws.writing.iam_policies import build_policy_document
+from advisor.formats.aws.writing.network.api_access import list_api_clients
+from advisor.formats.aws.writing.nodes.auto_mode import (
+    has_built_in_node_pools,
+    list_built_in_node_pools,
+)
+from advisor.formats.aws.writing.nodes.auto_mode_tags import (
+    TAG_POLICY_NAME,
+    has_auto_mode_tags,
+    list_tag_statements,
+)
 from advisor.formats.aws.writing.resource_selection import (
     creates_kms_key,
     needs_oidc_provider,
@@ -52,8 +55,8 @@ from advisor.formats.terraform.writing.iam import (
 )
 from advisor.formats.terraform.writing.log_key import build_log_key_blocks, get_log_key_arn
 from advisor.formats.terraform.writing.vpc import TerraformNetwork
-from advisor.model.company import CLUSTER_ADMIN_POLICY
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.sections.company import CLUSTER_ADMIN_POLICY
 from advisor.model.vocabulary import EksAuthMode, SupportType
 from advisor.plan.provisioning import has_public_endpoint
 

@@ -12,9 +12,11 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.formats.aws.network_stack_names import NETWORK_STACK_FILE
+from advisor.formats.aws.writing.coverage.resource_fields import (
+    build_coverage_table as build_shared_table,
+)
+from advisor.formats.aws.writing.coverage.resource_nodes import get_node_group_path
 from advisor.formats.aws.writing.features import ComputeForm
-from advisor.formats.aws.writing.resource_coverage import build_coverage_table as build_shared_table
-from advisor.formats.aws.writing.resource_coverage_nodes import get_node_group_path
 from advisor.formats.aws.writing.resource_selection import (
     filter_pools_by_form,
     get_compute_form,
@@ -39,7 +41,7 @@ from advisor.formats.terraform.hcl.writer import to_identifier
 from advisor.formats.terraform.resource_types import to_terraform_argument
 from advisor.formats.terraform.writing.nodes import plan_node_group_resources
 from advisor.formats.terraform.writing.pod_subnets import NETWORK_MODULE
-from advisor.model.infrastructure import NodePool
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import Tool
 
 _POOL: Final = "nodes.pools[]"

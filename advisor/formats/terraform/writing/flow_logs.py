@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from advisor.formats.aws.writing.features import round_up_log_retention
-from advisor.formats.aws.writing.vpc import (
+from advisor.formats.aws.writing.network.vpc import (
     FLOW_LOG_COMMENT,
     FLOW_LOG_SERVICE,
     build_flow_log_statements,

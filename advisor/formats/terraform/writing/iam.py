@@ -8,19 +8,22 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.formats.aws.partitions import get_aws_partition
-from advisor.formats.aws.writing import identities
-from advisor.formats.aws.writing.addon_selection import list_workload_identities
-from advisor.formats.aws.writing.features import ComputeForm, list_node_group_pools
-from advisor.formats.aws.writing.iam_policies import build_policy_document
-from advisor.formats.aws.writing.identities import (
+from advisor.formats.aws.writing.addons import identities
+from advisor.formats.aws.writing.addons.identities import (
     ControllerIdentity,
     CredentialSource,
     choose_credential_source,
 )
-from advisor.formats.aws.writing.logical_ids import CLUSTER, KARPENTER_NODE_ROLE, OIDC, QUEUE
-from advisor.formats.aws.writing.node_class import AUTO_MODE_ACCESS_POLICY, AUTO_MODE_NODE_POLICIES
-from advisor.formats.aws.writing.node_role_policies import select_managed_policies
+from advisor.formats.aws.writing.addons.node_role_policies import select_managed_policies
+from advisor.formats.aws.writing.addons.selection import list_workload_identities
+from advisor.formats.aws.writing.features import ComputeForm, list_node_group_pools
+from advisor.formats.aws.writing.iam_policies import build_policy_document
+from advisor.formats.aws.writing.nodes.node_class import (
+    AUTO_MODE_ACCESS_POLICY,
+    AUTO_MODE_NODE_POLICIES,
+)
 from advisor.formats.aws.writing.resource_selection import filter_pools_by_form, uses_access_entries
+from advisor.formats.aws.writing.stacks.logical_ids import CLUSTER, KARPENTER_NODE_ROLE, OIDC, QUEUE
 from advisor.formats.exporting.draft import ExportDraft, is_windows_pool
 from advisor.formats.terraform.hcl.writer import (
     HclExpression,
@@ -33,8 +36,8 @@ from advisor.formats.terraform.hcl.writer import (
 )
 from advisor.formats.terraform.writing.naming import has_marked_name, shorten_name
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_auto_mode, uses_karpenter
-from advisor.plan.pod_subnets import uses_pod_node_class
+from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.plan.network.pod_subnets import uses_pod_node_class
 
 _LONGEST_PREFIX: Final = 38
 """IAM role names have at most 64 characters, and Terraform appends a 26-character suffix."""

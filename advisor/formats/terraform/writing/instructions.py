@@ -8,12 +8,12 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.formats.aws.writing.access_entries import describe_listed_roles
-from advisor.formats.aws.writing.features import get_control_plane_log_group
-from advisor.formats.aws.writing.in_cluster import (
+from advisor.formats.aws.writing.addons.in_cluster import (
     describe_eks_deployment,
     describe_self_managed_upgrades,
 )
-from advisor.formats.aws.writing.installation import format_kubeconfig_command
+from advisor.formats.aws.writing.addons.installation import format_kubeconfig_command
+from advisor.formats.aws.writing.features import get_control_plane_log_group
 from advisor.formats.aws.writing.resource_selection import get_compute_form, uses_access_entries
 from advisor.formats.bundle.ami_updates import AmiUpdate, list_eks_updates
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
@@ -24,7 +24,7 @@ from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.writing.pod_subnets import build_additions_step
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
 
 _VALIDATION_SCOPE: Final = (
     (

@@ -20,7 +20,7 @@ from advisor.formats.terraform.hcl.writer import (
     resource_block,
 )
 from advisor.model.design import Design
-from advisor.model.protections import list_encrypted_log_groups
+from advisor.model.queries.protections import list_encrypted_log_groups
 
 LOG_KEY_ADDRESS: Final = "aws_kms_key.logs"
 _ACCOUNT: Final = HclExpression("data.aws_caller_identity.log_key.account_id")

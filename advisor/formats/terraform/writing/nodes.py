@@ -7,32 +7,33 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.errors import ExportError
-from advisor.formats.aws.writing import root_volumes
-from advisor.formats.aws.writing.account import LAUNCHED_TYPES
-from advisor.formats.aws.writing.amis import (
-    choose_ami_type,
-    get_custom_ami,
-    get_data_device,
-    split_ami_parameter_path,
-)
-from advisor.formats.aws.writing.auto_mode import has_built_in_node_pools
-from advisor.formats.aws.writing.auto_scaling import DRAIN_HOOK, list_eks_group_tags
-from advisor.formats.aws.writing.cluster_subnets import limit_cluster_zones
-from advisor.formats.aws.writing.efa import list_efa_interfaces
-from advisor.formats.aws.writing.fargate import list_addon_profiles
+from advisor.formats.aws.writing.addons.fargate import list_addon_profiles
+from advisor.formats.aws.writing.addons.identities import ControllerIdentity
 from advisor.formats.aws.writing.features import (
     ComputeForm,
     has_node_auto_repair,
     list_node_group_pools,
 )
-from advisor.formats.aws.writing.identities import ControllerIdentity
-from advisor.formats.aws.writing.pools import (
+from advisor.formats.aws.writing.network.cluster_subnets import limit_cluster_zones
+from advisor.formats.aws.writing.nodes import root_volumes
+from advisor.formats.aws.writing.nodes.amis import (
+    choose_ami_type,
+    get_custom_ami,
+    get_data_device,
+    split_ami_parameter_path,
+)
+from advisor.formats.aws.writing.nodes.auto_mode import has_built_in_node_pools
+from advisor.formats.aws.writing.nodes.auto_scaling import DRAIN_HOOK, list_eks_group_tags
+from advisor.formats.aws.writing.nodes.efa import list_efa_interfaces
+from advisor.formats.aws.writing.nodes.pools import (
     EKS_TAINT_EFFECTS,
     get_allowed_node_labels,
     get_fargate_profile_name,
     get_valid_taints,
     reject_windows_on_arm,
 )
+from advisor.formats.aws.writing.nodes.root_volumes import choose_bootable_volume_type
+from advisor.formats.aws.writing.nodes.user_data import build_node_user_data
 from advisor.formats.aws.writing.resource_selection import (
     NODE_JOIN_SECONDS,
     filter_pools_by_form,
@@ -43,8 +44,7 @@ from advisor.formats.aws.writing.resource_selection import (
     uses_access_entries,
     uses_termination_handler,
 )
-from advisor.formats.aws.writing.root_volumes import choose_bootable_volume_type
-from advisor.formats.aws.writing.user_data import build_node_user_data
+from advisor.formats.aws.writing.stacks.account import LAUNCHED_TYPES
 from advisor.formats.exporting.draft import (
     ExportDraft,
     ExportedNodeGroup,
@@ -74,8 +74,8 @@ from advisor.formats.terraform.writing.iam import (
 )
 from advisor.formats.terraform.writing.naming import NAME_VARIABLE, REGION_VARIABLE, shorten_name
 from advisor.formats.terraform.writing.vpc import TerraformNetwork
-from advisor.model.infrastructure import NodePool
-from advisor.model.node_platforms import uses_auto_mode
+from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import SubnetRole, TaintEffect
 from advisor.plan.layout import deduplicate
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, Final
 
-from advisor.formats.aws.writing.network_step import ADDITIONS_TITLE
+from advisor.formats.aws.writing.network.network_step import ADDITIONS_TITLE
+from advisor.formats.aws.writing.network.vpc import creates_vpc
 from advisor.formats.aws.writing.pod_networking import (
     POD_CIDR_COMMENT,
     build_pod_subnet_tags,
@@ -14,7 +15,6 @@ from advisor.formats.aws.writing.pod_networking import (
     find_node_subnet,
     get_route_table_id,
 )
-from advisor.formats.aws.writing.vpc import creates_vpc
 from advisor.formats.exporting.bundle_model.description import NetworkStep
 from advisor.formats.exporting.draft import ExportDraft, reserve_name
 from advisor.formats.exporting.result import ExportFile
@@ -36,9 +36,9 @@ from advisor.formats.terraform.writing.settings import (
     build_settings_blocks,
 )
 from advisor.model.design import Design
-from advisor.model.infrastructure import PodSubnet
+from advisor.model.sections.infrastructure import PodSubnet
 from advisor.model.vocabulary import SubnetRole
-from advisor.plan.pod_subnets import get_added_pod_cidr, list_new_pod_subnets
+from advisor.plan.network.pod_subnets import get_added_pod_cidr, list_new_pod_subnets
 
 NETWORK_MODULE: Final = "network"
 _CIDR_ASSOCIATION: Final = "aws_vpc_ipv4_cidr_block_association"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from advisor.formats.aws.writing.api_access import describe_disconnection
+from advisor.formats.aws.writing.network.api_access import describe_disconnection
 from advisor.formats.aws.writing.resource_selection import creates_kms_key
 from advisor.formats.exporting.result import ExportFile
 from advisor.formats.steps.lines import Command

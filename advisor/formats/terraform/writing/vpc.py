@@ -15,17 +15,17 @@ from advisor.formats.aws.network_record import (
     RECORD_COMMENT,
     build_network_record,
 )
-from advisor.formats.aws.writing.auto_mode_tags import has_auto_mode_tags
-from advisor.formats.aws.writing.cluster_subnets import limit_cluster_zones
-from advisor.formats.aws.writing.karpenter import DISCOVERY_TAG
-from advisor.formats.aws.writing.pod_networking import (
-    list_endpoint_client_cidrs,
-    validate_pod_subnets,
-)
-from advisor.formats.aws.writing.vpc import (
+from advisor.formats.aws.writing.network.cluster_subnets import limit_cluster_zones
+from advisor.formats.aws.writing.network.vpc import (
     PRIVATE_SUBNET_ROLES,
     creates_vpc,
     list_created_endpoints,
+)
+from advisor.formats.aws.writing.nodes.auto_mode_tags import has_auto_mode_tags
+from advisor.formats.aws.writing.nodes.karpenter import DISCOVERY_TAG
+from advisor.formats.aws.writing.pod_networking import (
+    list_endpoint_client_cidrs,
+    validate_pod_subnets,
 )
 from advisor.formats.exporting.draft import ExportDraft, has_private_nodes, uses_ipv6
 from advisor.formats.terraform.hcl.writer import (
@@ -38,12 +38,12 @@ from advisor.formats.terraform.hcl.writer import (
 )
 from advisor.formats.terraform.writing.pod_subnets import build_pod_subnet_blocks
 from advisor.model.design import Design
-from advisor.model.node_platforms import uses_karpenter
+from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.vocabulary import NatMode, SubnetRole
-from advisor.plan.eks_subnets import list_node_only_zones, rank_added_zone
 from advisor.plan.layout import PlannedSubnet, deduplicate, subnets, zones_in_use
-from advisor.plan.network import GATEWAY_ENDPOINTS
-from advisor.plan.pod_subnets import uses_pod_node_class
+from advisor.plan.network.eks_subnets import list_node_only_zones, rank_added_zone
+from advisor.plan.network.pod_subnets import uses_pod_node_class
+from advisor.plan.network.vpc_resources import GATEWAY_ENDPOINTS
 from advisor.plan.provisioning import omits_internet_gateway
 
 _ANYWHERE: Final = "0.0.0.0/0"

@@ -16,7 +16,7 @@ from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.lines import Command
 from advisor.formats.steps.step import Procedure
 from advisor.formats.writing import export
-from advisor.model.company import RoleAccess
+from advisor.model.sections.company import RoleAccess
 from tests.support.access_designs import (
     ADMINS,
     AUDITORS,

@@ -12,6 +12,7 @@ import yaml
 from advisor import api, presets
 from advisor.actions.export.folder import update_export_directory, write_export_directory
 from advisor.catalog import bundled
+from advisor.changes.update_behavior import get_update_behavior
 from advisor.formats.aws.writing.access_entries import describe_creator_removal, list_access_entries
 from advisor.formats.coverage import State
 from advisor.formats.exporting.folder import list_files_with_readme
@@ -21,7 +22,6 @@ from advisor.formats.kops.role_mappings import (
 )
 from advisor.formats.writing import coverage_of, export
 from advisor.model import paths
-from advisor.update_behavior import get_update_behavior
 from tests.support.access_designs import (
     ADMINS,
     AUDITORS,

@@ -12,9 +12,9 @@ from advisor.changes import list_losses
 from advisor.changes.guards.access import require_remaining_admin
 from advisor.errors import LastAdminError
 from advisor.model import paths
-from advisor.model.baseline import record_baseline
 from advisor.model.derived_fields import update_origin
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.baseline import record_baseline
+from advisor.model.documents.document import read_design, write_design
 from tests.cli import conftest as cli
 from tests.support.access_designs import ADMINS, AUDITORS, OIDC, ROLES, build_design, grant
 from tests.unit.formats.access.test_reading_and_edits import USER, entry, policy, write_eksctl

@@ -16,8 +16,8 @@ from advisor.formats.import_result import ImportResult
 from advisor.formats.importer import import_file
 from advisor.formats.writing import export
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from tests.support.access_designs import (
     ADMINS,
     AUDITORS,

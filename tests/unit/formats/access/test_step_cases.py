@@ -15,8 +15,8 @@ from advisor.catalog import bundled
 from advisor.formats.aws.steps.access import AccessChange, grant_creator_access
 from advisor.formats.aws.steps.cluster import build_variables
 from advisor.formats.aws.writing.access_entries import list_access_entries
-from advisor.formats.aws.writing.logical_ids import get_entry_logical_id, get_entry_parameter
-from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.aws.writing.stacks.logical_ids import get_entry_logical_id, get_entry_parameter
+from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.cloudformation.access_edits import align_entries, identify_access_resources
 from advisor.formats.cloudformation.eks.access import (
     build_access_conditions,

@@ -18,11 +18,11 @@ from advisor.formats.terraform.reading.network_connections import fold_network_c
 from advisor.formats.terraform.references import ReferenceResolver, TerraformResourceInstance
 from advisor.model import paths
 from advisor.model.vocabulary import Tool
-from advisor.plan.endpoint_connections import build_endpoint_connection_facts
-from advisor.plan.endpoints import can_join_without_nat
+from advisor.plan.network.endpoint_connections import build_endpoint_connection_facts
+from advisor.plan.network.endpoints import can_join_without_nat
 from advisor.plan.provisioning import count_imported_nat_gateways
 from advisor.plan.resources import ResourceKind
-from advisor.plan.traffic import endpoint_usage, estimate_nat_gb
+from advisor.plan.traffic.data_transfer import endpoint_usage, estimate_nat_gb
 from advisor.rules import RuleBook
 from tests.support.dates import TODAY
 from tests.support.tables import named_cases

@@ -2,8 +2,8 @@
 
 import pytest
 
-from advisor.model.assumed_fields import is_assumed
-from advisor.plan.pod_subnets import list_pod_subnets
+from advisor.model.imported.assumed_fields import is_assumed
+from advisor.plan.network.pod_subnets import list_pod_subnets
 from tests.support.terraform_roots import import_root
 
 ROOT = """

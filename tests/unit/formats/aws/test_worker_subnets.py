@@ -7,7 +7,7 @@ from advisor.actions.loading.volume_hosts import mark_volume_hosts
 from advisor.catalog import bundled
 from advisor.evaluate import evaluate, get_rule_facts
 from advisor.model import paths
-from advisor.plan.worker_subnets import list_load_balancer_zones, list_worker_subnets
+from advisor.plan.network.worker_subnets import list_load_balancer_zones, list_worker_subnets
 from advisor.rules import RuleBook
 from tests.support.dates import TODAY
 from tests.support.terraform_roots import import_root

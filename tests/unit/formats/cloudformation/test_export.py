@@ -17,8 +17,8 @@ from ruamel.yaml import YAML
 from advisor import __version__
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.intrinsics import escape_for_sub, sub
-from advisor.formats.aws.writing.stack_template import MAX_INLINE_BYTES
+from advisor.formats.aws.writing.stacks.intrinsics import escape_for_sub, sub
+from advisor.formats.aws.writing.stacks.template import MAX_INLINE_BYTES
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design

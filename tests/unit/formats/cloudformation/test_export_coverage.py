@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from advisor.catalog.snapshot import bundled
-from advisor.formats.aws.writing.resource_coverage import build_coverage_table
+from advisor.formats.aws.writing.coverage.resource_fields import build_coverage_table
 from advisor.formats.coverage import Coverage, State, fields, patterns
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.writing import coverage_of, export

@@ -13,16 +13,16 @@ from pydantic import ValidationError
 
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
-from advisor.formats.aws.writing.in_cluster import build_companion_manifests
-from advisor.formats.aws.writing.intrinsics import escape_for_sub, sub
-from advisor.formats.aws.writing.pools import get_allowed_node_labels
+from advisor.formats.aws.writing.addons.in_cluster import build_companion_manifests
+from advisor.formats.aws.writing.nodes.pools import get_allowed_node_labels
+from advisor.formats.aws.writing.stacks.intrinsics import escape_for_sub, sub
 from advisor.formats.cloudformation.eks import build_template
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.writing import export
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
 from advisor.model.paths import replace
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import PoolKind
 from advisor.presets import load
 from tests.support.cloudformation_templates import Template, document

@@ -25,8 +25,8 @@ from advisor.formats.input_files import InputFile
 from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
 from advisor.rules import RuleBook
 from tests.support.cloudformation_others import (

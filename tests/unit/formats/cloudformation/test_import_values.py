@@ -25,7 +25,7 @@ from advisor.formats.aws.values import (
 )
 from advisor.formats.cloudformation.reading.functions import IntrinsicEvaluator
 from advisor.formats.yaml.documents import Tree, parse_documents
-from advisor.model.document import emit_yaml
+from advisor.model.documents.document import emit_yaml
 from tests.support.cloudformation_others import GROUP_STACK, NETWORK_STACK, SAMPLE
 
 CATALOG = bundled()

@@ -10,7 +10,7 @@ from advisor import api
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.rollout import plan_rollout
 from advisor.actions.editing.verified_edit import verify_texts
-from advisor.formats.aws.writing.stack_steps import Stack
+from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.cloudformation.planner.access import plan_access_update
 from advisor.formats.cloudformation.planner.earlier_change_sets import associate_cidrs_first
 from advisor.formats.cloudformation.planner.libraries import KUBECONFIG, UPDATES

@@ -15,8 +15,8 @@ from advisor.errors import ExportError
 from advisor.formats.eksctl import build_documents
 from advisor.formats.writing import export
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
 from advisor.model.paths import replace
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     Architecture,
     ControlPlaneLog,

@@ -14,8 +14,8 @@ from advisor.errors import ExportError
 from advisor.formats.kops import build_manifests
 from advisor.formats.writing import export
 from advisor.model.design import Design
-from advisor.model.infrastructure import NodePool
 from advisor.model.paths import replace
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     ApiDns,
     ApiLoadBalancer,

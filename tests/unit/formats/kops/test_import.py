@@ -18,7 +18,7 @@ from advisor.formats.importer import import_file
 from advisor.formats.input_files import InputFile
 from advisor.formats.writing import export
 from advisor.model import paths
-from advisor.model.infrastructure import MAX_POOLS
+from advisor.model.sections.infrastructure import MAX_POOLS
 from advisor.plan.layout import control_plane_zones
 from advisor.plan.provisioning import nat_zones
 from advisor.rules import Severity

@@ -14,7 +14,7 @@ from advisor.formats.import_result import ImportedField, ImportResult, ValueOrig
 from advisor.formats.live import LiveCluster, read_live
 from advisor.formats.live.client import AwsRetrySettings
 from advisor.model import paths
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.plan import build
 from advisor.plan.resources import ResourceKind
 from tests.support.aws_services import AwsServices, aws_services, error, of, sign_in

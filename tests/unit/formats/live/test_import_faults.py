@@ -29,7 +29,7 @@ from advisor.formats.live.policy import (
     RESOURCE_TYPES,
     get_iam_action,
 )
-from advisor.model.assumed_fields import is_assumed
+from advisor.model.imported.assumed_fields import is_assumed
 from tests.support import aws_services as aws
 from tests.support.aws_services import AwsServices, Call, aws_services, of, sign_in
 from tests.support.live_clusters import (

@@ -19,7 +19,7 @@ from advisor.formats.live.client import ReadOnlyAwsClient, UnreadResourceType
 from advisor.formats.live.fetch import AwsResponses, fetch_cluster_resources
 from advisor.formats.live.policy import RESOURCE_TYPES
 from advisor.formats.live.reader import read_aws_responses
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from advisor.report.import_report import import_report_data
 from tests.support.aws_services import aws_services, sign_in
 from tests.support.findings import render_import_details

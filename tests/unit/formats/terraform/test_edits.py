@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 
 from advisor.catalog import bundled
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.formats.base import FieldEdit
 from advisor.formats.input_files import InputFile, Role
 from advisor.formats.terraform.editing import patch
 from advisor.formats.terraform.editing.module_inputs import allows_version
 from advisor.formats.terraform.editing.patch import patch_files
-from advisor.update_behavior import UpdateBehavior
 
 CATALOG = bundled()
 WEB = "nodes.pools[web]"

@@ -13,7 +13,7 @@ from advisor import api
 from advisor.formats.aws.declarations.role_permissions import RolePermissions, describe_permissions
 from advisor.formats.aws.declarations.role_trust import describe_service_trust
 from advisor.formats.iam_policy import parse_policy
-from advisor.model.declarations import RolePurpose
+from advisor.model.sections.declarations import RolePurpose
 from tests.support.tables import named_cases
 from tests.support.terraform_roots import import_root
 

@@ -13,7 +13,7 @@ from advisor.formats.importer import import_file
 from advisor.formats.live import LiveCluster, read_live
 from advisor.formats.writing import export
 from advisor.model import paths
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
 from tests.support.aws_services import aws_services, error, of, sign_in
 from tests.support.live_clusters import (
     ACCOUNT,

@@ -12,8 +12,8 @@ from advisor.formats.import_result import with_file_findings
 from advisor.formats.terraform.hcl.parser import parse_source
 from advisor.formats.terraform.reading.unknown_fields import FIELDS_BY_ARGUMENT
 from advisor.model import paths
-from advisor.model.assumed_fields import is_assumed
-from advisor.model.document import read_design, write_design
+from advisor.model.documents.document import read_design, write_design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.rules import RuleBook, Severity
 from tests.support.dates import TODAY
 from tests.support.terraform_roots import EXISTING_VPC, LOCAL_MODULES, PUBLIC_MODULES, import_root

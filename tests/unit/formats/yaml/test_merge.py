@@ -18,7 +18,7 @@ from advisor.formats.yaml.merge import (
     compute_three_way_edits,
 )
 from advisor.formats.yaml.splice import NotMergedError, apply_edits_to_text
-from advisor.model.document import emit_yaml
+from advisor.model.documents.document import emit_yaml
 
 
 def merged(theirs: Any, base: Any, ours: Any, **more: Any) -> Any:

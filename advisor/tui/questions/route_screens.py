@@ -1,0 +1,48 @@
+"""Divides the questions of a step into the screens that Enter leads through."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from advisor.tui.questions.question import AnswerStatus, WizardQuestion
+
+
+def list_screens(questions: Sequence[WizardQuestion]) -> list[range]:
+    """Return the positions of each screen's questions."""
+    screens: list[range] = []
+    for position, question in enumerate(questions):
+        if position and question.screen and question.screen == questions[position - 1].screen:
+            screens[-1] = range(screens[-1].start, position + 1)
+        else:
+            screens.append(range(position, position + 1))
+    return screens
+
+
+def find_screen(questions: Sequence[WizardQuestion], position: int) -> range:
+    """Return the positions of the questions that share a screen with the one at ``position``."""
+    alone = range(position, position + 1)
+    return next((screen for screen in list_screens(questions) if position in screen), alone)
+
+
+def find_next_screen(questions: Sequence[WizardQuestion], position: int) -> int | None:
+    """Return the position at which the next screen opens, or None at the end of the step.
+
+    A screen opens at an example value, which only the user can replace.
+    """
+    for screen in list_screens(questions):
+        if screen.start > position:
+            examples = (at for at in screen if questions[at].status is AnswerStatus.EXAMPLE)
+            return next(examples, screen.start)
+    return None
+
+
+def find_next_row(questions: Sequence[WizardQuestion], position: int) -> int | None:
+    """Return the row to open after an answer: one that needs the user's value, or else the next."""
+    screen = find_screen(questions, position)
+    for row in screen:
+        if row != position and questions[row].status in (
+            AnswerStatus.EXAMPLE,
+            AnswerStatus.MISSING,
+        ):
+            return row
+    return position + 1 if position + 1 in screen else None

@@ -1,0 +1,275 @@
+"""The text of the Export page's rows. The page adds what Enter does."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from functools import partial
+from pathlib import PurePosixPath
+from typing import TYPE_CHECKING, Final
+
+from textual.content import Content
+
+from advisor.actions.export.tool_choice import LEARNING_STACK_WARNING
+from advisor.actions.problems import Problem, ProblemKind
+from advisor.decisions.wording.field_titles import name_field
+from advisor.formats.coverage import Coverage
+from advisor.formats.exporting.folder import list_approximations, list_manual_steps
+from advisor.recommend.recommender import list_architecture_questions
+from advisor.report.layout.text import format_count, join_words
+from advisor.report.problems import name_problem
+from advisor.report.wording.scenarios import describe_unprotected
+from advisor.rules import Severity
+from advisor.tui.decision.consequences import gives_up_external_etcd, list_consequences
+from advisor.tui.problems.rule_text import render_rule_text
+from advisor.tui.rendering.problem_marks import render_problem_counts
+from advisor.tui.rendering.theme import (
+    CHOSEN,
+    ERROR,
+    FAINT,
+    MUTED,
+    OPEN,
+    RECOMMENDED,
+    SEVERITY_SYMBOLS,
+    SUCCESS,
+    TICKED,
+    UNTICKED,
+    WARNING,
+    render_finding_counts,
+)
+from advisor.tui.widgets.row_page import PageRow, Source, build_heading
+
+if TYPE_CHECKING:
+    from advisor.actions.export.addon_checklist import AddonPrice, OptionalAddon
+    from advisor.actions.export.tool_choice import ToolOption, ToolRecommendation
+    from advisor.evaluate import Evaluation
+    from advisor.formats.writing import Export, ExportFile
+    from advisor.recommend import OptionRow
+    from advisor.tui.editing.placeholders import Placeholder
+
+GO_TO_QUESTION: Final = "go to the question"
+_GAP: Final = PageRow("", Content())
+_MAX_CHANGES: Final = 2
+_MAX_CHANGES_IN_FULL: Final = 5
+_EXTERNAL_ETCD: Final = ("etcd.topology", "etcd.instance_type")
+_LANGUAGES: Final = {
+    ".json": "json", ".md": "markdown", ".sh": "bash", ".tf": "terraform", ".tfvars": "terraform",
+    ".yaml": "yaml", ".yml": "yaml",
+}  # fmt: skip
+
+
+def join_lines(*lines: Content | str) -> Content:
+    """Join the lines that are not empty."""
+    return Content("\n").join(Content.assemble(line) for line in lines if line)
+
+
+def add_heading(title: str, section: Iterable[PageRow]) -> list[PageRow]:
+    """Put a heading above the rows, if there are any."""
+    listed = list(section)
+    return [_GAP, build_heading(title), *listed] if listed else []
+
+
+def render_star(reason: str) -> Content:
+    """Render the reason for a recommendation."""
+    return Content.assemble((f"{RECOMMENDED} ", f"bold {SUCCESS}"), reason)
+
+
+def render_fold_mark(*, is_open: bool) -> Content:
+    """Render the mark before a section or a folder."""
+    return Content.styled("- " if is_open else "+ ", MUTED)
+
+
+def _render_effect(row: OptionRow) -> Content:
+    """Render what an answer does to the cost, the findings and the other settings."""
+    cost = f"{row.cost_text}/month ({row.change_text or 'no change'})"
+    changes = _describe_dependent_changes(row)
+    return join_lines(
+        Content("  ").join([Content.styled(cost, "bold"), *list_consequences(row)]),
+        Content.styled(changes and f"Also changes {changes}", MUTED),
+    )
+
+
+def _describe_dependent_changes(row: OptionRow) -> str:
+    """Name a few changes, those of the architecture first. Another platform changes dozens."""
+    design = row.design or row.baseline.design
+    architecture = {decision.path for decision, _ in list_architecture_questions(design)}
+    changes = sorted(row.dependent_changes, key=lambda change: change.path not in architecture)
+    if gives_up_external_etcd(row):  # a consequence says so
+        changes = [change for change in changes if not change.path.startswith(_EXTERNAL_ETCD)]
+    named = [f"{c.title}: {c.after}" for c in changes if c.title != c.path]
+    if len(changes) > _MAX_CHANGES_IN_FULL:
+        del named[_MAX_CHANGES:]
+    if others := len(changes) - len(named):
+        named.append(format_count(others, "other setting"))
+    return join_words(named) if named else ""
+
+
+def build_tool_row(tool: ToolOption, advice: ToolRecommendation | None, *, chosen: bool) -> PageRow:
+    """Build the row of an export target, with its effect or with what stops it."""
+    is_starred = advice is not None and advice.target == tool.target
+    style = f"bold {SUCCESS}" if is_starred else FAINT if tool.obstacle and not chosen else ""
+    label = Content.assemble(
+        (f"{CHOSEN if chosen else OPEN} ", "bold $text-primary" if chosen else FAINT),
+        (tool.option.label + f" {RECOMMENDED}" * is_starred, style),
+    )
+    row = None if chosen or tool.row is None or tool.row.evaluation is None else tool.row
+    if tool.obstacle:
+        value = Content.styled(tool.obstacle.summary, ERROR if chosen else FAINT)
+        lead = render_rule_text(tool.obstacle.explanation)
+    else:
+        counts = render_finding_counts(row.new_problems if row else ())
+        change = (row.change_text or "same cost") if row else ""
+        value = Content.assemble(counts, " " * bool(counts), (change, MUTED))
+        lead = (
+            render_star(advice.reason)
+            if advice and is_starred
+            else Content(tool.option.full_tradeoff)
+        )
+    return PageRow(
+        f"tool-{tool.target}",
+        label,
+        value,
+        title=tool.option.label,
+        about=join_lines(lead, _render_effect(row) if row else ""),
+        preview=row.evaluation if row else None,
+    )
+
+
+def build_addon_row(
+    addon: OptionalAddon, effect: OptionRow | None = None, price: AddonPrice | None = None
+) -> PageRow:
+    """Build the row of an optional add-on. Its price and the ``effect`` of a tick arrive later."""
+    box = (f"{TICKED} ", SUCCESS) if addon.is_installed else (f"{UNTICKED} ", FAINT)
+    lines: list[Content | str] = []
+    figure = ""
+    if price is not None:
+        usd = f"${price.usd:,.0f}" if price.usd >= 1 else "<$1" if price.usd > 0 else ""
+        figure = usd + "+" * bool(price.unpriced) if usd else "usage" * bool(price.unpriced)
+        cost = f"This add-on costs {usd}/month." if usd else "This add-on adds no estimated cost."
+        unpriced = f" Not priced: {', '.join(price.unpriced)}." * bool(price.unpriced)
+        lines.append(cost + unpriced)
+    if consequences := list_consequences(effect, with_unpriced=False) if effect else []:
+        lead = Content("Without it:" if addon.is_installed else "With it:")
+        lines.append(Content("  ").join([lead, *consequences]))
+    return PageRow(
+        f"addon-{addon.decision.id}",
+        Content.assemble(box, addon.title),
+        Content(f"{figure:>6}"),
+        addon.purpose,
+        addon.title,
+        join_lines(*lines, Content.styled(addon.why, MUTED)),
+        preview=effect.evaluation if effect else None,
+    )
+
+
+def build_blocked_addon_row(addon: OptionalAddon) -> PageRow:
+    """Build the row of an add-on that the design's tool cannot install with its other answers."""
+    lead = "The chosen tool cannot install this add-on in this design."
+    row = build_addon_row(addon)
+    about = join_lines(lead, row.about)
+    return row._replace(note="", value=Content.styled("not available", FAINT), about=about)
+
+
+def build_placeholder_row(placeholder: Placeholder) -> PageRow:
+    """Build the row of a value that the form cannot take."""
+    label = Content.assemble(("✎ ", WARNING), placeholder.title)
+    row_id = f"placeholder-{placeholder.path or placeholder.title}"
+    return PageRow(row_id, label, title=placeholder.title, about=Content(placeholder.reason))
+
+
+def build_problems_row(problems: Sequence[Problem], evaluation: Evaluation) -> PageRow | None:
+    """Build one row for the errors and warnings that Problems lists."""
+    serious = [problem for problem in problems if problem.kind <= ProblemKind.WARNING]
+    unprotected = describe_unprotected(evaluation.scenarios)
+    if not (serious or unprotected):
+        return None
+    title = format_count(len(serious), "open problem") if serious else "Unprotected workloads"
+    about = join_lines(unprotected, *map(name_problem, serious))
+    counts = render_problem_counts(serious)
+    return PageRow(
+        "problems", Content.assemble(("→ ", MUTED), title), counts, title=title, about=about
+    )
+
+
+def build_text_row(row_id: str, label: Content, about: str, items: Sequence[str]) -> PageRow:
+    """Build a row whose preview lists ``items`` in full."""
+    source = partial(Source, "In full", "\n\n".join(items))
+    return PageRow(row_id, label, title=label.plain[2:], about=Content(about), source=source)
+
+
+def build_learning_stack_row() -> PageRow:
+    """Build the warning for a self-managed control plane that CloudFormation creates."""
+    title = "Not meant for production"
+    symbol, style = SEVERITY_SYMBOLS[Severity.ADVICE]  # as in Problems
+    label = Content.assemble((f"{symbol} ", style), title)
+    return PageRow("learning-stack", label, title=title, about=Content(LEARNING_STACK_WARNING))
+
+
+def iter_note_rows(export: Export) -> Iterator[PageRow]:
+    """Yield the rows of the settings that the files leave to the user, or only approximate."""
+    if steps := list_manual_steps(export):
+        about = "The export does not do these steps for you. The README lists them too."
+        yield _build_note_row("☐ ", "manual step", about, steps)
+    if settings := list_approximations(export):
+        about = "The files cannot match these settings exactly. COVERAGE.md lists them too."
+        yield _build_note_row("≈ ", "approximated setting", about, settings)
+
+
+def _build_note_row(symbol: str, noun: str, about: str, entries: Sequence[Coverage]) -> PageRow:
+    label = Content.assemble((symbol, MUTED), format_count(len(entries), noun))
+    return build_text_row(noun, label, about, _list_notes(entries))
+
+
+def _list_notes(entries: Sequence[Coverage]) -> list[str]:
+    """Return one line for each entry, as the README has, so that the counts agree."""
+    lines = []
+    for entry in entries:
+        group = entry.path.partition("[")[2].partition("]")[0]
+        title = name_field(entry.path)
+        if group and title != entry.path:
+            title += f" ({group})"
+        lines.append(f"{title}: {entry.note.removesuffix('.')}.")
+    return lines
+
+
+def preview_file(file: ExportFile) -> Source:
+    """Return a file with the language to highlight it in."""
+    return Source(file.name, file.text, _LANGUAGES.get(PurePosixPath(file.name).suffix, "text"))
+
+
+def iter_file_rows(files: Sequence[ExportFile], open_folders: Collection[str]) -> Iterator[PageRow]:
+    """Yield the tree of the exported files."""
+    *others, readme = files
+    return _iter_folder_rows([readme, *others], "", open_folders)
+
+
+def _iter_folder_rows(
+    files: Sequence[ExportFile], prefix: str, open_folders: Collection[str]
+) -> Iterator[PageRow]:
+    indent = "  " * prefix.count("/")
+    folders: dict[str, list[ExportFile]] = {}
+    for file in files:
+        name, slash, _ = file.name.removeprefix(prefix).partition("/")
+        if slash:
+            folders.setdefault(f"{name}/", []).append(file)
+            continue
+        yield PageRow(
+            f"file:{file.name}",
+            Content(f"{indent}  {name}"),
+            note=format_count(len(file.text.splitlines()), "line"),
+            about=Content(file.about),
+            source=partial(preview_file, file),
+        )
+    for name, contents in folders.items():
+        row_id = f"file:{prefix}{name}"
+        is_open = row_id in open_folders
+        listing = "\n".join(file.name.removeprefix(prefix + name) for file in contents)
+        yield PageRow(
+            row_id,
+            Content.assemble(indent, render_fold_mark(is_open=is_open), (name, "bold")),
+            note=format_count(len(contents), "file"),
+            about=Content(f"This folder has {format_count(len(contents), 'file')}."),
+            source=partial(Source, prefix + name, listing),
+            is_fold=True,
+        )
+        if is_open:
+            yield from _iter_folder_rows(contents, prefix + name, open_folders)

@@ -1,0 +1,71 @@
+"""The dialogs that lead from a design to the one in its exported folder."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, Final
+
+from advisor.errors import AdvisorError
+from advisor.model.documents.folder_design import list_different_fields
+from advisor.recommend.main_answers import compare_main_answers
+from advisor.report.layout.text import format_count
+from advisor.tui.screens.dialogs import Ask, DialogChoice, show_error_dialog
+from advisor.tui.screens.files.design_files import confirm_close
+
+if TYPE_CHECKING:
+    from textual.app import App
+
+    from advisor.actions.linked_folder import LinkedFolder
+    from advisor.tui.editing.open_design import OpenDesign
+
+_NOT_CREATED: Final = DialogChoice("no", "n", "Not yet: instance types and CIDRs can still change")
+_CREATED: Final = DialogChoice("yes", "y", "Yes: edit the folder's design, which keeps its nodes")
+_OPEN_FOLDER: Final = DialogChoice("folder", "f", "Open the folder's design")
+_OPEN_COPY: Final = DialogChoice("copy", "s", "Stay in the saved copy")
+
+
+async def ask_whether_created(app: App[Any], work: OpenDesign, folder: LinkedFolder) -> bool:
+    """Return whether the cluster of ``folder`` exists. Raises ``AdvisorError`` if cancelled."""
+    paragraphs = [f"This design was exported to {folder.label}"]
+    if differences := describe_differences(work, folder):
+        paragraphs.append(differences)
+    title = f'Was the cluster "{work.design.name}" created?'
+    answer = await app.push_screen_wait(
+        Ask(title, "\n\n".join(paragraphs), (_NOT_CREATED, _CREATED))
+    )
+    if answer == _NOT_CREATED.id:
+        return False
+    is_in_folder = not differences or work.storage.is_exported
+    if answer == _CREATED.id and (is_in_folder or await confirm_close(app, work)):
+        return True
+    raise AdvisorError("The edit was cancelled.")
+
+
+async def offer_newer_folder(app: App[Any], work: OpenDesign, folder: LinkedFolder) -> None:
+    """Say that the saved design is behind ``folder``, and offer to continue there."""
+    title = f'The saved copy "{work.origin}" is behind its folder.'
+    text = (
+        f"The design in {folder.label} has newer changes.\n\n{describe_differences(work, folder)}"
+    )
+    if await app.push_screen_wait(Ask(title, text, (_OPEN_FOLDER, _OPEN_COPY))) == _OPEN_FOLDER.id:
+        try:
+            work.continue_in_folder(folder)
+        except AdvisorError as problem:
+            await show_error_dialog(app, f"Cannot open {folder.label}", problem)
+
+
+def describe_differences(work: OpenDesign, folder: LinkedFolder) -> str:
+    """List what the design of ``folder`` has instead of the open one; empty if they agree."""
+    others = list_different_fields(work.design, folder.design)
+    if not others:
+        return ""
+    lines = []
+    for row in compare_main_answers((work.design, folder.design), work.session.catalog):
+        if row.differs:
+            here, there = (text or "none" for text in row.texts)
+            lines.append(f"  {row.title}: {there} (here: {here})")
+            others = [path for path in others if not path.startswith(tuple(row.paths))]
+    if not lines:
+        return f"The folder differs in {format_count(len(others), 'setting')}."
+    if others:
+        lines.append(f"  and {format_count(len(others), 'other setting')}")
+    return "\n".join(("The folder has:", *lines))
