@@ -91,6 +91,16 @@ preferences:
     reason: kops creates the instances and replaces failed control plane nodes
     source: *kops-ha
 
+  - id: stack-for-external-etcd
+    question: tool
+    when: design.etcd.topology == "dedicated"
+    prefer: design.provisioner.tool == "cloudformation"
+    reason: only the CloudFormation stack creates the instances of external etcd
+    source:
+      ref: "The Cluster API Book, Support for external etcd"
+      url: https://cluster-api.sigs.k8s.io/tasks/external-etcd
+      seen: 2026-12
+
   - id: recommended-version
     minor: true
     when: "!is_imported"

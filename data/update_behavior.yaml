@@ -340,6 +340,12 @@ rows:
     how: new cluster
     takes: The tool deletes instances without taking them out of etcd, which can end its quorum.
     source: kubernetes
+  - fields: [etcd.members]
+    tools: [cloudformation]
+    when: [external-etcd]
+    how: new cluster
+    takes: The stack's new members would form a second, empty etcd cluster.
+    source: kubernetes
   - fields: [etcd.volume.encrypted]
     when: [keeps-etcd-volumes]
     how: new cluster

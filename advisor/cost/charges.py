@@ -17,7 +17,7 @@ class Category(StrEnum):
     """The sections of a cost estimate, in display order."""
 
     CONTROL_PLANE = "Control plane"
-    """Self-managed control plane instances and root volumes, or the EKS fee; the API endpoint."""
+    """Self-managed control plane nodes and their alarms, or the EKS fee; the API endpoint."""
     ETCD = "etcd"
     """Volumes, backups and any dedicated instances of self-managed etcd."""
     NODES = "Worker nodes"
@@ -75,6 +75,8 @@ class Charge(StrEnum):
     LOG_STORAGE = "log storage"
     METRIC_SAMPLES = "Managed Prometheus"
     METRIC_OBSERVATIONS = "Container Insights"
+    ALARM = "CloudWatch alarm"
+    CUSTOM_METRIC = "CloudWatch custom metric"
     KMS_KEY = "KMS key"
     KMS_REQUESTS = "KMS requests"
     HOSTED_ZONE = "hosted zone"
@@ -189,6 +191,10 @@ TARIFFS: Final[Mapping[tuple[Charge, str], PriceListEntry]] = {
         "container_insights_enhanced_eks_million_observations",
         "million observations",
         1_000_000,
+    ),
+    (Charge.ALARM, ""): PriceListEntry("CloudWatch", "standard_alarm_month", "alarm-month"),
+    (Charge.CUSTOM_METRIC, ""): PriceListEntry(
+        "CloudWatch", "custom_metric_month_first_10k", "metric-month"
     ),
     (Charge.KMS_KEY, ""): PriceListEntry("KMS", "key_month", "key-month"),
     (Charge.KMS_REQUESTS, ""): PriceListEntry("KMS", "requests_10k", "10,000 requests", 10_000),

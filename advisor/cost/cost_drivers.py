@@ -37,6 +37,8 @@ _BY_CHARGE: Final[Mapping[Charge, str]] = {
     Charge.HEALTH_CHECK_HTTPS: "regions.hosts",
     Charge.METRIC_SAMPLES: "observability.metrics",
     Charge.METRIC_OBSERVATIONS: "observability.metrics",
+    Charge.ALARM: "provisioner.tool",
+    Charge.CUSTOM_METRIC: "provisioner.tool",
     Charge.WEB_ACL: "load_balancing.waf",
     Charge.WAF_RULES: "load_balancing.waf",
     Charge.WAF_REQUESTS: "workload.million_requests_month",

@@ -53,6 +53,7 @@ PRICERS_BY_KIND: Final[
     ResourceKind.VPC_ENDPOINT: price_vpc_endpoints,
     ResourceKind.KMS_KEY: price_flat_monthly_resource,
     ResourceKind.HOSTED_ZONE: price_flat_monthly_resource,
+    ResourceKind.ALARM: price_flat_monthly_resource,
     ResourceKind.HEALTH_CHECK: price_health_checks,
     ResourceKind.WEB_ACL: price_web_acl,
 }

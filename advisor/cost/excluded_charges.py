@@ -97,14 +97,14 @@ def list_excluded_charges(
 ) -> tuple[ExcludedCharge, ...]:
     """Return the excluded charges: those from design choices first, then incidental ones."""
     has_shared_nat = uses_existing_nat_gateway(design) and not count_imported_nat_gateways(design)
-    team_charge = describe_team_charge(design)
-    named = (
-        *([("existing NAT gateways", "NAT/gateway_hour")] if has_shared_nat else []),
-        *([(team_charge, "")] if team_charge else []),
-        *_iter_charges_from_design_choices(design),
-        *_iter_addon_charges(design),
-        *_iter_incidental_charges(design, resources, catalog),
-    )
+    named: list[tuple[str, str]] = []
+    if has_shared_nat:
+        named.append(("existing NAT gateways", "NAT/gateway_hour"))
+    if team_charge := describe_team_charge(design):
+        named.append((team_charge, ""))
+    named += _iter_charges_from_design_choices(design)
+    named += _iter_addon_charges(design)
+    named += _iter_incidental_charges(design, resources, catalog)
     return tuple(ExcludedCharge(what, _look_up_rate(key, prices, catalog)) for what, key in named)
 
 
@@ -192,9 +192,6 @@ def _iter_addon_charges(design: Design) -> Iterator[tuple[str, str]]:
     if cluster.sends_alerts_to_sns:
         external = wanted.alerting == Alerting.EXTERNAL
         yield f"SNS alert notifications{' and the heartbeat alarm' if external else ''}", ""
-    if design.provisioner.tool == Tool.CLOUDFORMATION and not design.control_plane.managed:
-        backups = " and etcd backups" if design.etcd.backup.enabled else ""
-        yield f"the CloudWatch alarms and metrics that watch certificates{backups}", ""
     if cluster.needs_subnet_alarm:
         yield "the metric, alarm and Lambda function that watch free subnet IP addresses", ""
 
@@ -221,6 +218,10 @@ def _iter_incidental_charges(
             "data that pods upload to the internet",
             "DataTransfer/internet_egress_gb_tier1_first_10tb",
         )
+    if resources.count(ResourceKind.ALARM):
+        yield "CloudWatch PutMetricData requests, one per etcd member per minute", ""
+    elif design.provisioner.tool == Tool.CLOUDFORMATION and not design.control_plane.managed:
+        yield "any CloudWatch alarms and custom metrics of the imported stack", ""
     if resources.count(ResourceKind.KMS_KEY):
         yield "KMS key rotation", "beside.key_rotation_usd"
     yield "ECR image storage", "ECR/storage_gb_month"

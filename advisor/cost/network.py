@@ -61,9 +61,10 @@ _STORED: Final = {
     ResourceKind.FILE_SYSTEM: Charge.FILE_STORAGE,
 }
 _FLAT_MONTHLY: Final = {
-    ResourceKind.KMS_KEY: Charge.KMS_KEY,
-    ResourceKind.HOSTED_ZONE: Charge.HOSTED_ZONE,
-    ResourceKind.WEB_ACL: Charge.WEB_ACL,
+    ResourceKind.KMS_KEY: (Charge.KMS_KEY,),
+    ResourceKind.HOSTED_ZONE: (Charge.HOSTED_ZONE,),
+    ResourceKind.WEB_ACL: (Charge.WEB_ACL,),
+    ResourceKind.ALARM: (Charge.ALARM, Charge.CUSTOM_METRIC),  # without an account's 10 free ones
 }
 _TIERS: Final = {
     Charge.INTERNET_DATA: (INCLUDED, FIRST, SECOND, THIRD, FOURTH),
@@ -134,16 +135,11 @@ def price_vpc_endpoints(resource: Resource, pricing: PricingContext) -> Iterator
 
 
 def price_flat_monthly_resource(resource: Resource, pricing: PricingContext) -> Iterator[Line]:
-    """Yield the flat monthly charge for KMS keys, hosted zones and web ACLs."""
-    charge = _FLAT_MONTHLY[resource.kind]
-    yield price_line(
-        resource,
-        charge,
-        str(charge),
-        (Factor(Decimal(resource.quantity), "month"),),
-        TARIFFS[charge, ""].unit,
-        pricing.rates.of(charge),
-    )
+    """Yield the flat monthly charges for KMS keys, hosted zones, web ACLs and alarms."""
+    months = (Factor(Decimal(resource.quantity), "month"),)
+    for charge in _FLAT_MONTHLY[resource.kind]:
+        unit = TARIFFS[charge, ""].unit
+        yield price_line(resource, charge, str(charge), months, unit, pricing.rates.of(charge))
 
 
 def price_health_checks(resource: Resource, pricing: PricingContext) -> Iterator[Line]:

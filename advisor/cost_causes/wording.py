@@ -10,7 +10,7 @@ from advisor.cost.charges import Charge
 from advisor.cost.rates import PURCHASE_NAMES
 from advisor.cost_causes import causes
 from advisor.cost_causes.causes import Cause, Change, Instances, PurchaseMix, Reserve
-from advisor.model.sentences import format_count, join_words, lower_first_word
+from advisor.text import format_count, format_usd, join_words, lower_first_word
 
 _ZONE_WORDS: Final = {
     2: ("two", "half"),
@@ -57,6 +57,8 @@ _CHARGE_NAMES: Final = {
     Charge.EKS_CAPABILITY_HOURS: "EKS Capabilities",
     Charge.OBJECT_STORAGE: "S3 storage",
     Charge.WRITE_REQUESTS: "S3 requests",
+    Charge.ALARM: "CloudWatch alarms",
+    Charge.CUSTOM_METRIC: "CloudWatch custom metrics",
     Charge.KMS_KEY: "KMS keys",
     Charge.HOSTED_ZONE: "Route 53 hosted zones",
     Charge.HEALTH_CHECK: "Route 53 health checks",
@@ -272,7 +274,7 @@ def _describe_amount(charge: Charge, usd: Change[Decimal], names: _Names) -> _Se
         return names.say(f"pays for {name}")
     if not usd.after:
         return names.say_of_baseline(f"pays for {name}")
-    return names.say(f"pays ${usd.after:,.2f} for {name} instead of ${usd.before:,.2f}")
+    return names.say(f"pays {format_usd(usd.after)} for {name} instead of {format_usd(usd.before)}")
 
 
 def _name_charge(charge: Charge) -> str:

@@ -10,6 +10,7 @@ from advisor.model.design import Design, cluster_exists
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     Cni,
+    EtcdTopology,
     IpFamily,
     LoadBalancerKind,
     NetworkAccess,
@@ -29,6 +30,18 @@ VPC_NATIVE_CNIS: Final = frozenset({Cni.AMAZON_VPC, Cni.CILIUM_ENI})
 EKS_ONLY_POOLS: Final = frozenset(
     {PoolKind.MANAGED_NODE_GROUP, PoolKind.FARGATE, PoolKind.AUTO_MODE, PoolKind.MACHINE_POOL}
 )
+STACK_GAPS: Final = (
+    "The stack has never been booted on AWS, cannot restore a backup into a new stack, and has no "
+    "IAM login."
+)
+"""What the self-managed CloudFormation stack lacks. Whatever recommends the stack says this."""
+
+
+def describe_stack(design: Design) -> str:
+    """Say when the self-managed stack is the right tool, and what it lacks."""
+    if design.etcd.topology is EtcdTopology.DEDICATED:
+        return f"This stack is the recommended way to run external etcd. {STACK_GAPS}"
+    return f"{STACK_GAPS} With stacked etcd, prefer kops if it can build your design."
 
 
 def is_eks(design: Design) -> bool:

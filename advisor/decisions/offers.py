@@ -44,6 +44,7 @@ class Provisioner(NamedTuple):
 
 _PROVISIONERS: Final = (
     Provisioner(Tool.KOPS, managed=False),
+    Provisioner(Tool.CLOUDFORMATION, managed=False),
     Provisioner(Tool.KUBEADM, managed=False),
     Provisioner(Tool.EKSCTL, managed=True),
     Provisioner(Tool.CLOUDFORMATION, managed=True),

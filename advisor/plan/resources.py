@@ -55,6 +55,7 @@ class ResourceKind(StrEnum):
     EVENT_RULE = "event rule"
     LOG_GROUP = "log group"
     METRICS = "metrics store"
+    ALARM = "CloudWatch alarm"
     KMS_KEY = "KMS key"
     HOSTED_ZONE = "hosted zone"
     HEALTH_CHECK = "health check"

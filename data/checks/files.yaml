@@ -131,7 +131,7 @@ KUBEAWS-011:
   title: "Migration: kops does not support dedicated etcd"
   severity: warning
   why: etcd runs on dedicated nodes, but kops runs it only on the control plane nodes.
-  remedy: Run stacked etcd, or use Cluster API or kubeadm to keep etcd external.
+  remedy: Run stacked etcd, or use CloudFormation to keep etcd external.
 KUBEAWS-012:
   title: "Migration: controller count is even"
   severity: warning

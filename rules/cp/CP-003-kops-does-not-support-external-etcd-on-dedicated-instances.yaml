@@ -19,7 +19,8 @@ remedy:
   kops: >-
     Run one etcd member on each control plane node (design: `etcd.topology: stacked`), and add
     APIServer instance groups if the API needs more capacity. To keep external etcd, switch to
-    CloudFormation (design: `provisioner.tool: cloudformation`).
+    CloudFormation (design: `provisioner.tool: cloudformation`). The stack has never been booted on
+    AWS, cannot restore a backup into a new stack, and has no IAM login.
 fix:
   etcd.topology: stacked
   etcd.members: "{= design.control_plane.count}"

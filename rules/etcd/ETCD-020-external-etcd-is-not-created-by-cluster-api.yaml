@@ -15,7 +15,8 @@ why: >-
   etcd cluster, but does not provision or manage one.
 remedy: >-
   Set `etcd.topology: stacked`. To keep etcd on dedicated instances, switch to CloudFormation
-  (design: `provisioner.tool: cloudformation`).
+  (design: `provisioner.tool: cloudformation`). The stack has never been booted on AWS, cannot
+  restore a backup into a new stack, and has no IAM login.
 decision: etcd.topology
 fix:
   etcd.topology: stacked

@@ -14,11 +14,13 @@ why: >-
 remedy:
   any: >-
     Migrate to EKS or to a maintained tool (design: `provisioner.tool`). Use kops for stacked etcd,
-    and Cluster API or kubeadm for external etcd.
+    and CloudFormation for external etcd. The stack has never been booted on AWS, cannot restore a
+    backup into a new stack, and has no IAM login.
 decision: provisioner.tool
 fix:
-  provisioner.tool: kubeadm
+  provisioner.tool: '{= design.etcd.topology == "dedicated" ? "cloudformation" : "kops"}'
   provisioner.version: null
+  nodes.pools[].kind: '{= design.etcd.topology == "dedicated" ? "self-managed" : "kops"}'
 sources:
   - ref: "github.com/kubernetes-retired/kube-aws"
     url: https://github.com/kubernetes-retired/kube-aws

@@ -249,7 +249,7 @@ def test_external_etcd_subnets_and_taints_can_be_typed(run: Run, home: Path, mon
     monkeypatch.setattr(dialogue, "_MAX_LISTED_OPTIONS", 0)  # skips the slow previews
     assert run("ask", "ha-kops", "--all", "--name", "mine").code == ExitCode.OK
     design = DesignStore(home).load("mine").design
-    assert (design.provisioner.tool, design.etcd.topology) == ("kubeadm", "dedicated")
+    assert (design.provisioner.tool, design.etcd.topology) == ("cloudformation", "dedicated")
     assert [subnet.id for subnet in design.network.subnets] == ["subnet-0a"]
     (pool,) = design.nodes.pools
     assert (pool.name, pool.taints[0].key) == ("gpu", "nvidia.com/gpu")

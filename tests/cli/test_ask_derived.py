@@ -13,6 +13,7 @@ from advisor.model import paths
 from advisor.model.derived_fields import list_given_fields, remove_record
 from advisor.model.documents.document import read_design, write_design
 from advisor.session import Session
+from advisor.store.designs import DesignStore
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
 
@@ -315,3 +316,36 @@ def test_a_plain_answer_prints_the_price_of_the_design_that_it_saves(ask):
     assert abs(int(printed) - (new - old)) <= 1
     assert "Cluster Autoscaler and node groups replace Karpenter" in text
     assert "no errors" in text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("preset", "answers"),
+    [
+        ("ha-kops", "etcd-topology=dedicated etcd-members=5 nat=single"),
+        ("ha-kops", "etcd-members=5 etcd-topology=dedicated masters=1"),
+        ("ha-kops", "nat=single zone-count=1 control-plane=true"),
+        ("ha-kops", "autoscaler=karpenter etcd-topology=dedicated"),
+        ("ha-kops", "load-balancer=alb masters=5 tool=cloudformation"),
+        ("eks-standard", "masters=5 etcd-topology=dedicated"),
+        ("eks-standard", "masters=1 zone-count=1 tool=cloudformation"),
+        ("eks-standard", "nat=single zone-count=2"),
+    ],
+)
+def test_the_prices_of_several_answers_add_up_to_the_change_of_the_total(
+    run, home, preset, answers
+):
+    options = [word for answer in answers.split() for word in ("--answer", answer)]
+    text = run("ask", preset, *options, "--name", "edited", "--no-input").out
+    printed = re.findall(r"\(([+-])\$([\d,]+)/month", text)
+    prices = [int(sign + usd.replace(",", "")) for sign, usd in printed]
+    designs = (presets.load(preset), DesignStore(home).load("edited").design)
+    old, new = (get_context().evaluate(design).bill.total for design in designs)
+    assert old != new
+    assert abs(sum(prices) - (new - old)) <= len(prices)  # each is rounded
+
+
+def test_an_answer_that_changes_nothing_has_no_price(run):
+    options = ("--answer", "etcd-topology=stacked", "--answer", "masters=5")
+    text = run("ask", "ha-kops", *options, "--name", "edited", "--no-input").out
+    assert re.findall(r"^(.*): .* -> ", text, re.MULTILINE) == ["Control plane node count"]

@@ -264,3 +264,12 @@ def test_nothing_is_written_if_the_change_cannot_be_described(run, tmp_path, mon
     monkeypatch.setattr("advisor.cli.sharing.export_folder.build_folder_notice", fail)
     assert run("export", "kops", "dev", "-o", "infra/").code == 2
     assert not (tmp_path / "infra").exists()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("target", ["cloudformation", "kubeadm", "capa"])
+def test_the_folder_of_a_kops_design_has_the_node_groups_of_its_target(run, target):
+    run("export", target, "ha-kops", "-o", "out")
+    output = run("check", "out").out
+    assert "CP-033" in output  # the folder was checked
+    assert "NODE-027" not in output

@@ -10,6 +10,7 @@ import pytest
 from advisor import presets
 from advisor.errors import ExitCode
 from advisor.model.documents.document import read_design
+from advisor.store.designs import DesignStore
 from tests.cli.conftest import DESIGN, Run
 
 BAD = (
@@ -208,3 +209,19 @@ def test_zonal_shift_is_enabled_in_a_file_that_names_no_autoscaler(run: Run) -> 
     )
     done = run("fix", "cluster.yaml", "--environment", "production", "--rule", "AZ-007")
     assert "+zonalShiftConfig:\n+  enabled: true" in done.out
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("topology", "tool", "kind"),
+    [("stacked", "kops", "kops"), ("dedicated", "cloudformation", "self-managed")],
+)
+def test_kube_aws_is_replaced_by_the_tool_that_the_remedy_names(
+    run: Run, home: Path, topology: str, tool: str, kind: str
+) -> None:
+    answers = ("--answer", f"etcd-topology={topology}", "--answer", "kubernetes.version=1.35")
+    run("ask", "2016-true-ha", *answers, "--name", "old", "--no-input")
+    run("fix", "old", "--rule", "UPG-016")
+    design = DesignStore(home).load("old").design
+    assert design.provisioner.tool == tool
+    assert {pool.kind for pool in design.nodes.pools} == {kind}

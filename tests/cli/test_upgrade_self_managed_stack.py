@@ -6,9 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from advisor import api
 from advisor.model.documents.document import read_design
-from tests.support.exported_folders import ExportedFolder
+from advisor.report.upgrade import upgrade_data
 from tests.support.pasting import join_block
+from tests.support.stack_folders import StackFolder
 
 DESIGN = """\
 schema_version: 1
@@ -57,14 +59,32 @@ def test_instances_are_replaced_after_the_stack_update(run, tmp_path, topology):
     assert drain.startswith("sudo ")
     assert drain.endswith("--kubeconfig /etc/kubernetes/admin.conf")
 
-    folder = ExportedFolder(
-        tmp_path, "cloudformation", read_design(DESIGN % topology, "design.yaml")
-    )
-    folder.toolbox.tools["kubectl"] = lambda call: "aws:///eu-central-1a/i-0123"
-    commands = [line for _, lines in stages[4:] for line in lines if not line.startswith("k8s-")]
-    commands += stages[0][1]
-    variables = {"FOLDER": str(folder.path), "BUCKET": "b", "NODE": "n", "INSTANCE": "i-0456"}
-    result = folder.run_shell(join_block(commands), **variables)
-    assert result.code == 0, result.output
-    assert result.find("execute-change-set --stack-name k8s-2shop")
-    assert result.find("--instance-id i-0123")
+    folder = StackFolder(tmp_path, read_design(DESIGN % topology, "design.yaml"))
+    instances, variables = folder.instances, {"FOLDER": str(folder.path), "DESIGN": "design.yaml"}
+
+    def run_stage(commands, **more):
+        result = folder.run(join_block(commands), **variables, **more)
+        assert result.code == 0, result.output
+        return result
+
+    run_stage(stages[0][1])
+    instances.versions |= dict.fromkeys(instances.select("ControlPlane"), "1.36.1")
+    folder.edit({"kubernetes.version": "1.36"})
+    update = run_stage(stages[4][1])
+    assert update.find("execute-change-set --stack-name k8s-2shop")
+    members, workers = instances.select("Etcd"), instances.select(".*Workers")
+    assert all(instance in update.output for instance in (*members, *workers))
+    assert not any(instance in update.output for instance in instances.select("ControlPlane"))
+    for instance in members:
+        run_stage(stages[5][1], INSTANCE=instance)
+    for instance in workers:
+        run_stage(stages[-2][1], NODE=f"node-{instance}")
+    assert {instances.versions[instance][:4] for instance in instances.groups} == {"1.36"}
+    assert (len(folder.account.terminated), instances.faults) == (len(members + workers), [])
+
+
+def test_the_profile_reaches_the_script(tmp_path):
+    (tmp_path / "design.yaml").write_text(DESIGN % "stacked")
+    plan = api.plan_upgrade(api.load(tmp_path / "design.yaml"), to="1.36", aws_profile="shop")
+    (command,) = upgrade_data(plan)["steps"][0]["stages"][-2]["commands"]
+    assert 'env CLI_PROFILE=shop "${FOLDER' in command

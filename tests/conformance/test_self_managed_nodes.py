@@ -6,7 +6,9 @@ every cluster, and adds one with three stacked nodes.
 
 import base64
 import re
-from contextlib import closing, contextmanager
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -18,7 +20,17 @@ from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.paths import replace
 from tests.conformance.sample_sizes import FULL
+from tests.support.stack_folders import StackFolder
 from tests.support.stack_nodes.account import Account
+from tests.support.stack_nodes.booted_instances import BootedInstances
+from tests.support.stack_nodes.etcd import (
+    list_alarm_values,
+    list_defragmentations,
+    list_etcd_nodes,
+    pause_etcd,
+    run_etcdctl,
+    wait_for_loss_of_leader,
+)
 
 pytestmark = [
     pytest.mark.conformance,
@@ -32,6 +44,7 @@ COMMON = {
     "etcd.clusters": [{"name": "main"}],
     "security.secrets_encryption": True,
 }
+CURL_OPTIONS = "--cacert ca.crt --cert peer.crt --key peer.key"
 CLUSTERS = {
     "external": {"etcd.topology": "dedicated", "etcd.members": 3, "control_plane.count": 1},
     "stacked-ha": {},
@@ -40,7 +53,7 @@ CLUSTERS = {
 
 
 def on_clusters(*names):
-    return pytest.mark.parametrize("exported", names, indirect=True, scope="module")
+    return pytest.mark.parametrize("design", names, indirect=True, scope="module")
 
 
 # pytest shares a fixture by the position of its parameter, so all lists start alike.
@@ -51,39 +64,28 @@ on_one_cluster_by_default = on_all_clusters if FULL else on_clusters("external")
 
 
 @pytest.fixture(scope="module")
-def exported(request):
-    design = replace(presets.load("ha-kops"), COMMON | CLUSTERS[request.param])
-    return export("cloudformation", design, bundled())
+def design(request):
+    return replace(presets.load("ha-kops"), COMMON | CLUSTERS[request.param])
 
 
 @pytest.fixture(scope="module")
-def account(exported, tmp_path_factory):
+def account(design, tmp_path_factory):
     """A running cluster with one Secret."""
     folder = tmp_path_factory.mktemp("account")
+    exported = export("cloudformation", design, bundled())
     with closing(Account(folder, yaml.load(exported.text, yaml.CSafeLoader))) as account:
         # What the rollback of an earlier deployment leaves behind.
         for path in ("control-plane-join", "failed-stack/join", "failed-stack/ca"):
             stale = folder / "parameters/k8s/ha-kops" / path
             stale.parent.mkdir(parents=True, exist_ok=True)
             stale.write_text(f"abcdef.0123456789abcdef sha256:{'0' * 64} {'0' * 64}")
-        boot_members(account)
+        account.boot_members()
         get_api_node(account).kubectl("create secret generic kept --from-literal=key=value")
         yield account
 
 
-def boot_members(account):
-    if etcd := account.list_groups("Etcd"):
-        account.boot(*etcd)
-    for group in account.list_groups("ControlPlane"):
-        account.boot(group)
-
-
 def get_api_node(account):
     return account.list_nodes("ControlPlane")[0]
-
-
-def list_etcd_nodes(account):
-    return account.list_nodes("Etcd") or account.list_nodes("ControlPlane")
 
 
 def read_secret(account):
@@ -101,15 +103,6 @@ def take_backup(account):
         assert result.returncode == 0, result.stderr
     (key,) = [key for key in account.list_backups() if key.startswith("recent/")]
     return key
-
-
-def list_alarm_values(account, alarm):
-    """Return the values that nodes have sent to the metric that ``alarm`` watches."""
-    properties = account.resolve(account.tree["Resources"][alarm]["Properties"])
-    (dimension,) = properties["Dimensions"]
-    metric = "{Namespace} {Name}={Value} {MetricName} ".format(**properties, **dimension)
-    lines = account.read_lines("metrics")
-    return [int(line.removeprefix(metric)) for line in lines if line.startswith(metric)]
 
 
 def read_expiry_dates(node):
@@ -130,28 +123,28 @@ def wait_for_api(node):
     node.run(f"until {kubectl} get --raw /readyz; do sleep 1; done")
 
 
-@contextmanager
-def pause_etcd(nodes):
-    for node in nodes:
-        node.run("kill -STOP $(cat /run/containers/etcd)")
-    try:
-        yield
-    finally:
-        for node in nodes:
-            node.run("kill -CONT $(cat /run/containers/etcd)")
+@pytest.fixture
+def restore(account, design, tmp_path_factory):
+    """Run restore-etcd.sh, and start the services that it queues as systemd would."""
 
+    def run_script(*arguments, answer=""):
+        folder = StackFolder(tmp_path_factory.mktemp("folder"), design, BootedInstances(account))
+        members = account.list_nodes("ControlPlane|Etcd")
+        for queued in account.folder.glob("nodes/*/queued/*"):
+            queued.unlink()
+        command = [folder.path / "restore-etcd.sh", *arguments]
+        with ThreadPoolExecutor(len(members) + 1) as pool:
+            script = pool.submit(folder.run_program, command, answer)
 
-def wait_for_loss_of_leader(node):
-    status = (
-        "$ACCOUNT/real/etcdctl --endpoints https://127.0.0.1:2379 --cacert ca.crt "
-        "--cert healthcheck-client.crt --key healthcheck-client.key endpoint status -w fields"
-    )
-    has_no_leader = f"{status} | grep -x '.Leader. : 0'"
-    node.run(f"cd /etc/kubernetes/pki/etcd; until {has_no_leader}; do sleep 1; done")
+            def run_systemd(node):
+                while not script.done():
+                    node.start_service()
+                    time.sleep(0.2)
 
+            list(pool.map(run_systemd, members))
+            return script.result()
 
-def get_restore_script(exported):
-    return next(file.text for file in exported.deployment_files if file.name == "restore-etcd.sh")
+    return run_script
 
 
 @on_all_clusters
@@ -243,6 +236,31 @@ def test_backup_waits_for_a_leader_election(account):
 
 
 @on_all_clusters
+def test_each_member_reports_its_health(account):
+    for node in list_etcd_nodes(account):
+        result = node.fire_timer("report-health")
+        assert result.returncode == 0, result.stderr
+        alarms = ("EtcdMemberAlarm", "EtcdLeaderAlarm", "EtcdQuotaAlarm")
+        assert [list_alarm_values(account, alarm)[-1] for alarm in alarms] == [0, 1, 0]
+
+
+@on_all_clusters
+def test_the_timer_ends_a_nospace_alarm_except_on_a_sole_member(account):
+    node, *others = list_etcd_nodes(account)
+    raise_alarm = '{"action": "ACTIVATE", "alarm": "NOSPACE", "memberID": 1}'
+    url = "https://127.0.0.1:2379/v3/maintenance/alarm"
+    node.run(f"cd /etc/kubernetes/pki/etcd; curl -f {url} {CURL_OPTIONS} --data '{raise_alarm}'")
+    for member in (node, *others):
+        result = member.fire_timer("maintain")
+        assert result.returncode == 0, result.stderr
+    if not others:
+        assert not list_defragmentations(node)
+        node.run("/usr/local/sbin/k8s-machine defragment")
+    assert len(list_defragmentations(node)) == 1
+    assert run_etcdctl(node, "alarm list") == ""
+
+
+@on_all_clusters
 def test_certificates_are_renewed_before_they_expire(account):
     now = datetime.now(UTC)
     for node in account.list_nodes("Etcd|ControlPlane"):
@@ -295,39 +313,33 @@ def test_replaced_member_has_the_data(account, lose_volume):
     members = list_etcd_nodes(account)
     members[0].terminate(lose_volume=lose_volume)
     (node,) = account.boot(members[0].group)
-    pki = "/etc/kubernetes/pki/etcd"
-    keys = node.run(
-        f"$ACCOUNT/real/etcdctl --endpoints https://127.0.0.1:2379 --cacert {pki}/ca.crt --cert "
-        f"{pki}/peer.crt --key {pki}/peer.key get --keys-only /registry/secrets/default/kept"
-    )
+    keys = run_etcdctl(node, "get --keys-only /registry/secrets/default/kept")
     assert keys.strip() == "/registry/secrets/default/kept"
 
 
 @on_one_cluster_by_default
-def test_damaged_backup_is_rejected_before_anything_stops(account, exported):
+def test_damaged_backup_is_rejected_before_anything_stops(account, restore):
     bucket = account.folder / "s3/backupbucket"
     content = bytearray((bucket / account.list_backups()[0]).read_bytes())
     content[len(content) // 2] ^= 1
     (bucket / "damaged.db").write_bytes(content)
-    result = account.run_restore_script(
-        get_restore_script(exported), "damaged.db", answer="ha-kops\n"
-    )
+    result = restore("damaged.db", answer="ha-kops\n")
     (bucket / "damaged.db").unlink()
-    assert "Stopped at prepare-restore" in result.stderr
-    assert "expected sha256" in result.stderr
+    assert "Stopped at prepare-restore" in result.output
+    assert "expected sha256" in result.output
     assert read_secret(account) == "value"
 
 
 @on_one_cluster_by_default
-def test_restore_needs_confirmation(account, exported):
+def test_restore_needs_confirmation(account, restore):
     key = account.list_backups()[0]
-    assert key in account.run_restore_script(get_restore_script(exported)).stdout
-    result = account.run_restore_script(get_restore_script(exported), key, answer="yes\n")
-    assert (result.returncode, "Nothing was changed" in result.stderr) == (1, True)
+    assert key in restore().output
+    result = restore(key, answer="yes\n")
+    assert (result.code, "Nothing was changed" in result.output) == (1, True)
 
 
 @on_all_clusters
-def test_backup_restores_a_cluster_that_lost_every_instance_and_volume(account, exported):
+def test_backup_restores_a_cluster_that_lost_every_instance_and_volume(account, restore):
     key = take_backup(account)
     create = "create configmap later --output jsonpath={.metadata.resourceVersion}"
     last_revision = int(get_api_node(account).kubectl(create))
@@ -344,8 +356,8 @@ def test_backup_restores_a_cluster_that_lost_every_instance_and_volume(account, 
                 assert node.attempt("systemctl start k8s-machine.service").returncode != 0
             assert not (node.root / "etc/kubernetes/pki").exists()
 
-    result = account.run_restore_script(get_restore_script(exported), key, answer="ha-kops\n")
-    assert result.returncode == 0, result.stderr
+    result = restore(key, answer="ha-kops\n")
+    assert result.code == 0, result.output
     assert read_secret(account) == "value"
     assert int(get_api_node(account).kubectl(create)) > last_revision
     take_backup(account)

@@ -22,7 +22,7 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.errors import ExportError
 from advisor.formats.cloudformation import self_managed
-from advisor.formats.cloudformation.self_managed.restore_script import render_restore_script
+from advisor.formats.cloudformation.self_managed.operator_scripts import render_operator_scripts
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.writing import export
 from advisor.model import paths
@@ -32,6 +32,7 @@ from tests.conformance.test_kubeadm import oracle, random_designs, verdicts_of
 from tests.support.oracles import cfn_lint
 from tests.support.programs import require_program
 from tests.support.self_managed_stacks import Document, kubeadm_files, whole_scripts
+from tests.support.step_scripts import shellcheck
 from tests.unit.formats.cloudformation.test_export_self_managed import VARIANTS
 
 __all__ = ["oracle"]
@@ -114,11 +115,9 @@ def test_shellcheck_has_nothing_to_say(name: str) -> None:
 
 
 @pytest.mark.needs("shellcheck")
-def test_shellcheck_accepts_the_restore_script() -> None:
-    script = render_restore_script(presets.load("ha-kops")).text
-    command = [require_program("shellcheck"), "-"]
-    done = subprocess.run(command, input=script, text=True, capture_output=True, check=False)
-    assert done.stdout == ""
+def test_shellcheck_accepts_the_scripts_that_restore_and_replace(tmp_path: Path) -> None:
+    restore, replacement = render_operator_scripts(presets.load("ha-kops"))
+    assert shellcheck([restore.text, replacement.text], tmp_path) == ""
 
 
 @pytest.fixture(scope="module")

@@ -136,15 +136,15 @@ def test_explore_keeps_the_nodes_on_every_platform_if_they_are_held(run):
 
 
 @pytest.mark.slow
-def test_ask_says_that_it_took_kubeadm_and_how_to_take_cloudformation(run, tmp_path):
+def test_ask_says_that_it_took_the_stack_and_what_that_lacks(run, tmp_path):
     answers = ("--answer", "etcd-topology=dedicated", "--no-input")
     path = shutil.copy(FOLDER / "kops.yaml", tmp_path)
-    assert "add --answer tool=cloudformation" in run("ask", path, *answers).err
-    assert read_stored("kops", tmp_path).provisioner.tool == "kubeadm"
-    shutil.copy(FOLDER / "kops.yaml", tmp_path)
-    assert "kubeadm" not in run("ask", path, *answers, "--answer", "tool=cloudformation").err
+    assert "has never been booted on AWS" in run("ask", path, *answers).err
     stack = read_stored("kops", tmp_path)
     assert (stack.provisioner.tool, stack.etcd.topology) == ("cloudformation", "dedicated")
+    shutil.copy(FOLDER / "kops.yaml", tmp_path)
+    assert "booted on AWS" not in run("ask", path, *answers, "--answer", "tool=kubeadm").err
+    assert read_stored("kops", tmp_path).provisioner.tool == "kubeadm"
 
 
 def list_resources(design):

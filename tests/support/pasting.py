@@ -91,6 +91,7 @@ def _paste(shell: str, planned: Sequence[Paste], folder: Path, is_missing: bool)
         ]
     (folder / "typed").write_text("\n".join(lines) + "\n")
     scripts = set(re.findall(r"[\w./-]*/[\w-]+\.sh", " ".join(paste.block for paste in planned)))
+    scripts |= {f"value{name}" for name in scripts if name.startswith("/")}  # in "$FOLDER"
     text = " ".join({paste.block for paste in planned})
     variables = dict.fromkeys(re.findall(r"\$\{([A-Z]\w+):\?", text), "value")
     variables |= dict.fromkeys(re.findall(r'\$\{([A-Z]\w+)-\}" = yes', text), "yes")

@@ -9,6 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from advisor import decisions, presets
+from advisor.decisions.conditions import STACK_GAPS
 from advisor.evaluate import evaluate
 from advisor.model.setup import AnswerSetup, Setup
 from advisor.recommend.answers.applying import get_question
@@ -197,7 +198,7 @@ def test_the_lead_has_the_caution_and_the_help_compares_with_other_answers(ask):
     assert "▲ This replaces the nodes." in text
 
 
-def test_external_etcd_says_that_its_stack_is_for_learning(catalog, open_session):
+def test_external_etcd_says_what_its_stack_lacks(catalog, open_session):
     kops = open_session("ha-kops")
     session = Session(kops.design, kops.evaluate, chooses_tool_last=True)
     question = build_question(get_question("etcd-topology"), session.design, catalog, None, None)
@@ -207,8 +208,7 @@ def test_external_etcd_says_that_its_stack_is_for_learning(catalog, open_session
     assert "External" in row
     assert "More instances to operate" in row
     assert "(leaves kops)" in row
-    warning = "kops cannot build this. You will choose kubeadm or CloudFormation"
-    assert any(warning in line.text.plain for line in lines)
+    assert STACK_GAPS in " ".join(line.text.plain.strip() for line in lines)
 
 
 @pytest.mark.slow
@@ -267,15 +267,6 @@ def test_no_number_of_a_question_is_cut(ask, decision_id, width, height, cursor)
 
     background = set(NUMBER.findall(render_question_help(*asked).plain))
     assert list_numbers((width, height)) <= list_numbers((400, 60)) | background
-
-
-def test_external_etcd_names_no_tool_before_the_user_has_chosen_one(ask):
-    question, previews = ask("ha-kops", "etcd-topology")
-    row = previews.rows[1]
-    assert "provisioner.tool" in [change.path for change in row.dependent_changes]
-    details = render_option_details(question.choices[1], row, "", (400, 8))
-    for text in (render_question_help(question, previews), *details):
-        assert "kops → CloudFormation" not in text.plain
 
 
 def test_details_have_what_the_table_lacks_and_then_the_other_changes(ask):

@@ -1,7 +1,6 @@
 """Under ``--export kops``, the design, the Export view and the export have one tool."""
 
 import re
-from types import SimpleNamespace
 
 import pytest
 
@@ -9,7 +8,6 @@ from advisor import api, presets
 from advisor.model import paths
 from advisor.model.vocabulary import Tool
 from advisor.recommend.answers.applying import get_question
-from advisor.tui.decision.consequences import needs_tool_for_external_etcd
 from advisor.tui.editing.open_design import OpenDesign
 from advisor.tui.screens.start.screen import StartChosen
 from advisor.tui.start_items import StartItem, StartItemKind
@@ -20,7 +18,7 @@ from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose
 from tools.wizard_screen import screen_text
 
-DIALOG = "Switch to another tool?"
+DIALOG = "Switch to CloudFormation?"
 
 
 @pytest.fixture
@@ -57,17 +55,12 @@ async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
 
 
 @pytest.mark.slow
-async def test_the_dialog_offers_the_tool_that_it_recommends_for_production(app):
+async def test_the_dialog_offers_only_the_stack_and_says_what_it_lacks(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)
-        text = await user.wait_for("Switch to kubeadm")
-        assert text.index("Switch to kubeadm") < text.index("Switch to CloudFormation")
+        text = await user.wait_for("IAM")
+        assert "kubeadm" not in text
         assert re.search(r" Preview: \$[\d,]+/month", text.splitlines()[0])
-        await user.press("a", without=DIALOG)
-        assert describe(app.work.design) == ("kubeadm", "dedicated")
-        app.screen.action_view("export")
-        await user.wait_for_export()
-        assert "files for kubeadm" in screen_text(app)
 
 
 @pytest.mark.slow
@@ -128,27 +121,3 @@ async def test_no_budget_replaces_the_tool_of_the_export(app):
         assert (work.export_target, work.is_saved) == ("kops", True)
         await work.answer(get_question("budget"), 900)
         assert work.export_target == "kops"
-
-
-@pytest.mark.parametrize(
-    ("path", "before", "after", "expected"),
-    [
-        ("etcd.topology", "ha-kops", ("cloudformation", "dedicated"), True),
-        ("provisioner.tool", "ha-kops", ("cloudformation", "dedicated"), False),
-        ("etcd.topology", "ha-kops", ("cloudformation", "stacked"), False),
-        ("etcd.topology", "ha-kops", ("kubeadm", "dedicated"), False),
-        ("etcd.topology", "ha-kops", None, False),
-        ("etcd.topology", "eks-standard", ("cloudformation", "dedicated"), False),
-    ],
-)
-def test_only_external_etcd_that_the_tool_lacks_asks_for_a_tool(path, before, after, expected):
-    tool = "kops" if before == "ha-kops" else "cloudformation"
-    baseline = SimpleNamespace(
-        design=paths.replace(presets.load(before), {"provisioner.tool": tool})
-    )
-    design = None
-    if after:
-        changes = {"provisioner.tool": after[0], "etcd.topology": after[1]}
-        design = paths.replace(presets.load("ha-kops"), changes)
-    row = SimpleNamespace(path=path, baseline=baseline, design=design)
-    assert needs_tool_for_external_etcd(row) is expected

@@ -54,9 +54,6 @@ class Walker(User):
             value
         ) - self.pane.cursor
         await self.press(("down " if distance > 0 else "up ") * abs(distance) + "enter")
-        if value == "dedicated":
-            await self.wait_for("Switch to kubeadm")
-            await self.press("s", without="Switch to kubeadm")
         return await self.read()
 
 

@@ -143,13 +143,12 @@ async def test_five_external_etcd_members_in_cloudformation_compared_with_kops(
         await user.press("s", then="Save the design")
         await user.enter("prod-kops", then="prod-kops    Design")
         await user.open("etcd-topology", then="External")
-        await user.press("down enter", then="Switch to kubeadm")
-        await user.press("s", then="5 members")
+        await user.press("down enter", then="5 members")
         await user.press("down enter", then="●  Design")
         await user.run("app.save_as", then="Save the design")
         await user.enter("prod-ext", then="prod-ext    Design")
         await user.press("escape 4", then="open problems")
-        await user.press("", then="Not meant for production")
+        await user.press("", then="Never booted on AWS")
         await user.enter_name_and_folder(
             "prod-ext", tmp_path / "out", then="CIDRs that may connect"
         )

@@ -9,16 +9,11 @@ from typing import Final, Literal, NamedTuple
 from advisor import decisions
 from advisor.actions.export.design import ExportResult, export_and_check_design
 from advisor.decisions import Decision, Option
-from advisor.decisions.conditions import (
-    EKS_ONLY_TOOLS,
-    SELF_MANAGED_ONLY_TOOLS,
-    is_self_managed_stack,
-)
+from advisor.decisions.conditions import EKS_ONLY_TOOLS, SELF_MANAGED_ONLY_TOOLS, STACK_GAPS
 from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design, is_imported
-from advisor.model.sentences import lower_first_word
 from advisor.model.vocabulary import NatMode, Tool
 from advisor.plan.provisioning import vpc_exists
 from advisor.plan.resources import ResourceKind
@@ -30,16 +25,9 @@ from advisor.recommend.recommender import list_architecture_questions
 from advisor.rules import Finding, Severity
 from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.session import Session
+from advisor.text import lower_first_word
 
 TOOL_QUESTION: Final = get_question("tool")
-LEARNING_STACK_WARNING: Final = (
-    "The stack installs Kubernetes with scripts that you must maintain. For production, use kops "
-    "or EKS. If you need external etcd, use kubeadm."
-)
-STACK_INSTEAD_OF_KUBEADM: Final = (
-    "The CloudFormation export creates the instances and runs kubeadm. It is not meant for "
-    "production, because you must maintain its installation scripts."
-)
 
 _MERITS: Final = {
     Tool.KOPS: "kops creates the instances, replaces failed ones and backs up etcd.",
@@ -52,7 +40,6 @@ _MERITS: Final = {
     "back up etcd.",
 }
 """Why to use each tool. Among equivalent tools, the first has the least to set up and operate."""
-_LEARNING_STACK_RULE: Final = "CP-036"
 _NOT_BUILT: Final = {"ETCD-020": "uses stacked etcd"}
 """Warnings that a tool accepts part of the architecture, but does not create it, with a summary."""
 
@@ -206,12 +193,11 @@ def _is_displaced_by_tool(design: Design, path: str) -> bool:
 
 def describe_merit(tool: Tool, design: Design) -> str:
     """Say why to build ``design`` with ``tool``."""
+    if tool is Tool.CLOUDFORMATION and not design.control_plane.managed:
+        merit = "CloudFormation creates the instances, replaces failed ones and backs up etcd."
+        return f"{merit} {STACK_GAPS}"
     resources = "the cluster in your VPC" if vpc_exists(design) else "the network and the cluster"
     return _MERITS[tool].format(resources=resources)
-
-
-def _is_learning_stack_in_production(evaluation: Evaluation) -> bool:
-    return any(finding.rule == _LEARNING_STACK_RULE for finding in evaluation.findings.fired)
 
 
 def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolRecommendation | None:
@@ -232,15 +218,10 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
         return ToolRecommendation(own.value, reason)
     if not candidates:
         return None
-    fit = [each for each in candidates if not _is_learning_stack_in_production(each.evaluation)]
-    ranked = fit or [*candidates]
+    ranked = [*candidates]
     best, failed = choose(ranked, by_cost=False)
     first, winner = ranked[0], best[0]
     reason = describe_merit(Tool(candidates[winner]), winner.evaluation.design)
-    if is_self_managed_stack(winner.evaluation.design):
-        reason += f" {LEARNING_STACK_WARNING}"
-    elif next(iter(candidates)) not in ranked:
-        reason += f" {STACK_INSTEAD_OF_KUBEADM}"
     if first is not winner:
         reason += f" {explain_choice(winner, first, failed[first], 'It')}"
     return ToolRecommendation(candidates[winner], reason)

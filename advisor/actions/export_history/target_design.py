@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+from advisor.decisions.patches.dependent_changes import (
+    convert_node_group_kind,
+    patch_all_node_groups,
+)
 from advisor.model import paths
-from advisor.model.design import Design
+from advisor.model.design import Design, is_imported
 from advisor.model.queries.node_platforms import uses_karpenter
-from advisor.model.vocabulary import Tool
+from advisor.model.sections.infrastructure import NodePool
+from advisor.model.vocabulary import PoolKind, Tool
 
 
 def convert_to_target(design: Design, target: str) -> Design:
@@ -16,3 +21,22 @@ def convert_to_target(design: Design, target: str) -> Design:
     if target == Tool.EKSCTL and uses_karpenter(design):
         changes["identity.irsa"] = True  # eksctl installs Karpenter only with it
     return paths.replace(design, changes)
+
+
+def convert_node_groups_to_tool(design: Design) -> Design:
+    """Return ``design`` with the node groups that an export to or from kops creates instead.
+
+    Only a reading of a folder does this. In its design, a new type would change the folder's steps.
+    """
+    if design.control_plane.managed or is_imported(design):
+        return design
+    tool, engine = design.provisioner.tool, design.autoscaling.engine
+    others = (PoolKind.SELF_MANAGED, PoolKind.MACHINE_DEPLOYMENT, PoolKind.MACHINE_POOL)
+    foreign = others if tool is Tool.KOPS else (PoolKind.KOPS,)
+
+    def convert(pool: NodePool) -> dict[str, object]:
+        kind = convert_node_group_kind(pool, tool, False, engine)
+        return {"kind": kind} if pool.kind in foreign else {}
+
+    changes = patch_all_node_groups(design, convert)
+    return paths.replace(design, changes) if changes else design

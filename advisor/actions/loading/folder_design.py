@@ -8,8 +8,10 @@ from pathlib import Path
 from typing import Final
 
 from advisor.actions.export_history.record import ExportRecord, parse_record
-from advisor.actions.export_history.target_design import convert_to_target
-from advisor.actions.loading.workload_gaps import join_names
+from advisor.actions.export_history.target_design import (
+    convert_node_groups_to_tool,
+    convert_to_target,
+)
 from advisor.errors import AdvisorError
 from advisor.formats.input_files import InputFile, Role
 from advisor.inputs import InputKind, ResolvedInput
@@ -26,6 +28,7 @@ from advisor.model.shell import quote_shell_word
 from advisor.model.text import convert_to_utf8, printable
 from advisor.store.designs import SavedDesignFile
 from advisor.store.files import compute_digest, format_path
+from advisor.text import join_first
 
 _MAX_NAMED: Final = 5
 
@@ -51,6 +54,7 @@ class FolderDesign:
         """``exported`` with today's version of what no file states, such as the goals."""
         stated = {name: getattr(self.current, name) for name in (*NOT_DEPLOYED, "profile")}
         design = convert_to_target(self.exported.model_copy(update=stated), self.record.target)
+        design = convert_node_groups_to_tool(design)
         # Some rules are silent about a value that was answered or derived.
         answers = {name: getattr(self.current.origin, name) for name in RECORD_FIELDS}
         return convert_to_folder_design(update_origin(design, **answers))
@@ -142,4 +146,4 @@ def _quote_folder(folder: Path) -> str:
 
 
 def _join_first(names: Sequence[str]) -> str:
-    return printable(join_names(names, _MAX_NAMED), 600)
+    return printable(join_first(names, _MAX_NAMED), 600)

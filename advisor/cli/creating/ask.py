@@ -386,14 +386,14 @@ def _apply_answers(
         describe_leaving_eks,
         describe_leaving_karpenter,
         describe_new_estimates,
-        describe_taking_kubeadm,
+        describe_taking_stack,
     )
 
     opened = session.design
     answered = fix_answers(session, pairs, session.catalog)
     for describe_switch in (
         describe_leaving_eks,
-        describe_taking_kubeadm,
+        describe_taking_stack,
         describe_leaving_karpenter,
     ):
         if switch := describe_switch(opened, session.design, answered):

@@ -25,9 +25,9 @@ from advisor.model.documents.validation_errors import InvalidDesign
 from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.text import printable
 from advisor.recommend import OptionRow, Recommendation, list_requirements
-from advisor.recommend.answers.applying import AnswerContext, label_answer
+from advisor.recommend.answers.applying import label_answer
 from advisor.recommend.options.setup import is_platform_question
-from advisor.recommend.recommender import Recommender, list_architecture_questions
+from advisor.recommend.recommender import list_architecture_questions
 from advisor.report.layout.screen import Style
 from advisor.report.wording.effects import describe_option
 from advisor.report.wording.findings import summarize_finding_counts
@@ -261,22 +261,29 @@ def list_applicable_questions(
 def print_changed_answers(session: Session, opened: Design, *, derives: bool) -> None:
     """Print each fixed answer to an architecture question that is a change, with its own price.
 
+    Each is priced on top of the ones before it. For example, more etcd members cost nothing until
+    etcd is external.
+
     Args:
         derives: Whether this run derives the rest of the design again, which the price includes.
     """
-    alone = Recommender(
+    replay = Session(
+        opened,
         session.evaluate,
-        session.catalog,
-        context=AnswerContext(keeps_answers=derives and has_derived_architecture(opened)),
+        catalog=session.catalog,
         rules=session.rules,
+        keeps_answers=derives and has_derived_architecture(opened),
     )
-    for decision, pool in list_architecture_questions(session.design):
-        if pool is not None or not session.is_fixed(decision):
+    questions = (decision for decision, _ in list_architecture_questions(session.design))
+    for decision in session.sort_as_fixed(questions):
+        value = decisions.get_answer(decision, session.design)
+        row = replay.preview(decision, value)
+        if row.design is None:  # it needs an answer to another kind of question
             continue
-        row = alone.preview(opened, decision, decisions.get_answer(decision, session.design))
-        if row.evaluation is not None and not row.is_current:
-            old = label_answer(decision, decisions.get_answer(decision, opened))
+        if not row.is_current:
+            old = label_answer(decision, decisions.get_answer(decision, replay.design))
             _print_wrapped(f"{decision.title}: {old} -> {row.name} ({describe_price(row)}).")
+        replay.answer(decision, value, fix=True)
 
 
 def print_manual_answers(session: Session, opened: Design) -> None:

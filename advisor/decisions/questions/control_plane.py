@@ -107,8 +107,9 @@ _TYPE_AND_TOOL_DECISIONS: Final = (
             Option(
                 "cloudformation",
                 "CloudFormation",
-                "Defines an EKS or self-managed cluster, and any new VPC, in one stack. Changing a "
-                "property such as the cluster name replaces the cluster.",
+                "Defines an EKS or self-managed cluster, and any new VPC, in one stack. It is the "
+                "choice for external etcd. Changing a property such as the cluster name replaces "
+                "the cluster.",
                 summary="One stack, and AWS keeps its state",
                 also=make_tool_switch_patcher(Tool.CLOUDFORMATION),
                 applies=is_eks,
@@ -133,8 +134,8 @@ _TYPE_AND_TOOL_DECISIONS: Final = (
             Option(
                 "kubeadm",
                 "kubeadm",
-                "Gives full control, including external etcd. You script the instances, load "
-                "balancer, certificates and upgrades.",
+                "Gives full control. You script the instances, load balancer, certificates and "
+                "upgrades.",
                 summary="You create the instances and network",
                 also=make_tool_switch_patcher(Tool.KUBEADM),
                 applies=is_self_managed,

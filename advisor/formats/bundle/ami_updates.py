@@ -52,9 +52,9 @@ class AmiUpdate(StrEnum):
         f"EKS-optimized AMI, {_EXPORT_AGAIN}."
     )
     SELF_MANAGED_STACK = (
-        f"Run ./{CHANGE_SCRIPT}, which gives the launch templates the latest Ubuntu AMI. Then "
-        "terminate one instance at a time: etcd, the control plane, and each worker after "
-        "draining it. Wait for each replacement to become healthy."
+        f"Run ./{APPLY_SCRIPT}, which gives the launch templates the latest Ubuntu AMI. It then "
+        "asks, takes an etcd backup and replaces one instance at a time: etcd, the control plane, "
+        "and each worker after draining it. If it stops, fix the cause and run it again."
     )
     KARPENTER = (
         f"For Karpenter's nodes, run UPDATE_AMI=yes ./{INSTALL} karpenter, also right after each "

@@ -40,7 +40,7 @@ class CloudFormationFormat(ManifestFormat):
     )
     rule_prefix = "CFN"
     keywords = ("AWSTemplateFormatVersion", "Resources")
-    cluster_pattern = rb"AWS::EKS::Cluster\b|kubeadm init|formed by kubeadm"
+    cluster_pattern = rb"AWS::EKS::Cluster\b|kubeadm init|k8s-advisor/member"
     marker_pattern = rb"""\bType["']?\s*:\s*["']?AWS::"""
     part_pattern = (
         rb"AWS::(?:EKS|AutoScaling|EC2(?!::Instance\b))::|eks\.amazonaws\.com|AmazonEKS|oidc\.eks"

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from advisor.addons.cluster import count_pod_hops_to_imds
+from advisor.decisions.conditions import STACK_GAPS
 from advisor.formats.aws.writing.network.api_access import describe_api_host
 from advisor.formats.bundle.ami_updates import AmiUpdate
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
@@ -52,11 +53,6 @@ from advisor.plan.nodes.node_groups import place_desired_nodes
 _VALIDATION_SCOPE: Final = (
     "Checked offline: every field exists in the kubeadm v1beta4 API. CIDRs, labels and taints are "
     "valid for kubeadm, the kubelet and the API server. Run kubeadm config validate to confirm."
-)
-_NO_INFRASTRUCTURE: Final = (
-    "kubeadm does not create infrastructure. Create the network, load balancer, instances and "
-    "volumes separately, or export to cloudformation for a stack that creates them and runs "
-    "kubeadm."
 )
 _JOIN = "'$TOKEN $CA_CERT_HASH $CERTIFICATE_KEY'"
 
@@ -303,11 +299,24 @@ def _list_file_steps(draft: KubeadmDraft) -> Iterator[str]:
     yield from _build_init_commands(draft)
 
 
+def _describe_missing_infrastructure(draft: KubeadmDraft) -> str:
+    other = "kops, which creates them and is the recommended way to run stacked etcd."
+    if has_dedicated_etcd(draft.design):
+        other = (
+            "cloudformation, whose stack creates them and is the recommended way to run external "
+            f"etcd. {STACK_GAPS}"
+        )
+    return (
+        "kubeadm does not create infrastructure. Create the network, load balancer, instances and "
+        f"volumes separately, or export to {other}"
+    )
+
+
 def build_header(draft: KubeadmDraft, deployment: Deployment) -> Instructions:
     """Return the header lines: the title, the steps in order and notes."""
     own = TargetInstructions(
         title=build_title(draft, f"Cluster {draft.design.name}"),
-        create=[_NO_INFRASTRUCTURE, *list_creation_steps(draft)],
+        create=[_describe_missing_infrastructure(draft), *list_creation_steps(draft)],
         create_from_file=list(_list_file_steps(draft)),
         ami_updates=[AmiUpdate.KUBEADM],
         notes=[*_describe_certificate_renewal(draft), _VALIDATION_SCOPE],

@@ -35,6 +35,8 @@ class Mode(Enum):
 
     AUTOMATIC = ""
     OPTIONAL = "you can skip it"
+    DEFERRABLE = "asks you; you can skip it"
+    """Like ``OPTIONAL``, but ``change.sh`` without a terminal skips it instead of stopping."""
     MANUAL = "manual"
     """The commands are only shown, because they run on another host."""
     FOR_EACH = "asks for each one"

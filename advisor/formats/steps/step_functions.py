@@ -70,9 +70,10 @@ def indent_lines(lines: Iterable[str]) -> list[str]:
 
 
 def _add_question(step: Step, body: list[str]) -> list[str]:
-    if step.mode is Mode.OPTIONAL:
+    if step.mode in (Mode.OPTIONAL, Mode.DEFERRABLE):
         who = "person" if step.consent is Consent.PERSON else "review"
-        return [f"offer_step {who} || return 0", *body]
+        offer = "offer_step" if step.mode is Mode.OPTIONAL else "offer_or_defer_step"
+        return [f"{offer} {who} || return 0", *body]
     if step.mode is Mode.UNTIL_CONFIRMED:
         return ["while true; do", *indent_lines(body), "  is_confirmed && break", "done"]
     questions = " && ".join(f"ask_for {name}" for name in step.variables)

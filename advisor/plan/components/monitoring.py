@@ -1,4 +1,4 @@
-"""Estimates the metrics that a cluster sends to Managed Prometheus or Container Insights."""
+"""Estimates the metrics that a cluster sends to AWS, and plans the alarms that watch it."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from typing import Final, NamedTuple
 
 from advisor.addons.capacity import is_fargate_only
 from advisor.catalog import Catalog
-from advisor.model.design import Design
+from advisor.model.design import Design, is_imported
 from advisor.model.imported.assumed_fields import is_stand_in
-from advisor.model.vocabulary import Metrics, PoolKind
+from advisor.model.vocabulary import Metrics, PoolKind, Tool
 from advisor.plan.resources import (
     HOURS_PER_WEEK,
     Meter,
@@ -18,11 +18,14 @@ from advisor.plan.resources import (
     ResourceRole,
     Usage,
 )
+from advisor.text import pluralize
 
 MANAGED_PROMETHEUS: Final = "managed-prometheus"
 CONTAINER_INSIGHTS: Final = "container-insights"
 
 _METERED_BACKENDS: Final = (Metrics.MANAGED_PROMETHEUS, Metrics.CLOUDWATCH)
+_STACK_ALARMS: Final = 4
+"""For certificates, and for the members, leader and quota of etcd. Backups add one."""
 _SECONDS_PER_HOUR: Final = 3600
 _MINUTES_PER_HOUR: Final = 60
 
@@ -54,6 +57,18 @@ def plan_metrics_store(design: Design, catalog: Catalog) -> list[Resource]:
     else:
         name, usage = CONTAINER_INSIGHTS, estimate_observations(size, catalog)
     return [Resource(ResourceKind.METRICS, ResourceRole.OBSERVABILITY, name, usage=(usage,))]
+
+
+def plan_stack_alarms(design: Design, _: Catalog) -> list[Resource]:
+    """Return the alarms of the self-managed stack, each of which has one custom metric.
+
+    An imported template can be from a release with fewer alarms, and its design does not say.
+    """
+    is_stack = design.provisioner.tool == Tool.CLOUDFORMATION and not design.control_plane.managed
+    if not is_stack or is_imported(design):
+        return []
+    count = _STACK_ALARMS + 1 if design.etcd.backup.enabled else _STACK_ALARMS
+    return [Resource(ResourceKind.ALARM, ResourceRole.CONTROL_PLANE, "alarms", count)]
 
 
 def measure_monitored_size(design: Design) -> MonitoredSize:
@@ -102,5 +117,5 @@ def _sum_over_cluster(prefix: str, size: MonitoredSize, catalog: Catalog) -> Dec
 
 
 def _describe_size(size: MonitoredSize) -> str:
-    nodes = f"{size.nodes:,} node{'' if size.nodes == 1 else 's'}"
-    return f"for {nodes} and {size.pods:,} pod{'' if size.pods == 1 else 's'} with DaemonSets"
+    nodes = f"{size.nodes:,} {pluralize('node', size.nodes)}"
+    return f"for {nodes} and {size.pods:,} {pluralize('pod', size.pods)} with DaemonSets"

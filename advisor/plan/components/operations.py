@@ -10,7 +10,7 @@ from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.imported.unseen_resources import get_log_destination
 from advisor.model.vocabulary import LoadBalancerKind, Logging, PoolKind, SubnetRole, VolumeType
-from advisor.plan.components.monitoring import plan_metrics_store
+from advisor.plan.components.monitoring import plan_metrics_store, plan_stack_alarms
 from advisor.plan.components.protections import plan_access_log_bucket, plan_log_key, plan_web_acl
 from advisor.plan.layout import subnets
 from advisor.plan.nodes.volumes import build_disk_size
@@ -26,6 +26,7 @@ from advisor.plan.resources import (
     Usage,
 )
 from advisor.plan.traffic.usage import estimate_stored_logs, get_control_plane_log_gb, get_usage
+from advisor.text import pluralize
 
 CONTROL_PLANE_LOGS = "logs-control-plane"
 
@@ -114,7 +115,7 @@ def _plan_log_groups(design: Design, catalog: Catalog) -> list[Resource]:
     if design.network.flow_logs:
         each = catalog.limit("logs.flow_gb_per_node").number
         nodes = sum(pool.desired for pool in design.nodes.pools if pool.kind != PoolKind.FARGATE)
-        how = f"{nodes} node{'' if nodes == 1 else 's'} x {each} GB"
+        how = f"{nodes} {pluralize('node', nodes)} x {each} GB"
         flows = _plan_log_group("logs-flow", nodes * each, how, design, catalog)
         found.append(flows._replace(role=ResourceRole.SECURITY))
     return found
@@ -235,9 +236,10 @@ PARTS: Final = (
     _plan_efs_file_system,
     _plan_log_groups,
     plan_metrics_store,
+    plan_stack_alarms,
     _plan_kms_keys,
     plan_web_acl,
     plan_access_log_bucket,
     _plan_bastion,
 )
-"""The builders of storage, log, metrics, key, WAF and bastion resources."""
+"""The builders of storage, log, metrics, alarm, key, WAF and bastion resources."""

@@ -8,7 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
+
+from pydantic import ValidationError
 
 from advisor import decisions
 from advisor.catalog import Catalog
@@ -49,7 +51,6 @@ from advisor.recommend.answers.node_counts import (
 from advisor.recommend.answers.patches import complete_settings
 from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS
 from advisor.recommend.ranking.platform_names import get_platform_name
-from advisor.recommend.restore import Withdrawal
 from advisor.rules import Severity
 
 QuestionKey = tuple[str, str | None]
@@ -57,6 +58,57 @@ QuestionKey = tuple[str, str | None]
 
 _ALSO_RESTORED_BY: Final = ("control-plane", "tool", "load-balancer", "ingress")
 """Questions that other answers change, and whose earlier answer then withdraws those too."""
+Tree = Any
+"""A design, or a part of one, as plain JSON values."""
+
+
+class Withdrawal(NamedTuple):
+    """How to return to an earlier answer: every difference from ``after`` back to ``before``."""
+
+    answer: Any
+    before: Design
+    after: Design
+
+    def apply(self, design: Design, on_edit: Design | None = None) -> Design | None:
+        """Return ``design`` without the answer's changes, or None if that is not a valid design.
+
+        A field that was edited since keeps its value, or takes that of ``on_edit``.
+        """
+        if design == self.after:
+            return self.before
+        trees = (design, self.after, self.before, on_edit or design)
+        try:
+            return Design.model_validate(_merge(*(tree.model_dump(mode="json") for tree in trees)))
+        except ValidationError:
+            return None
+
+
+def _merge(now: Tree, after: Tree, before: Tree, on_edit: Tree) -> Tree:
+    """Merge three ways. None stands for a key or a named item that is absent."""
+    if now == after:
+        return before
+    trees = (now, after, before, on_edit)
+    if all(isinstance(tree, dict) for tree in trees):
+        return _merge_mappings(*trees)
+    if all(map(_is_named_list, trees)):
+        by_name = ({item["name"]: item for item in tree} for tree in trees)
+        return list(_merge_mappings(*by_name).values())
+    return on_edit
+
+
+def _merge_mappings(
+    now: dict[str, Tree], after: dict[str, Tree], before: dict[str, Tree], on_edit: dict[str, Tree]
+) -> dict[str, Tree]:
+    merged = {}
+    for key in {**before, **now}:
+        value = _merge(now.get(key), after.get(key), before.get(key), on_edit.get(key))
+        if value is not None or (key in before and key in now):
+            merged[key] = value
+    return merged
+
+
+def _is_named_list(tree: Tree) -> bool:
+    return isinstance(tree, list) and all(isinstance(i, dict) and "name" in i for i in tree)
 
 
 @dataclass(frozen=True, slots=True)
@@ -211,7 +263,7 @@ class AnswerApplier(NamedTuple):
             return after
         earlier = self.context.answers.get(key)
         is_chosen = self.context.fixed.get(key, earlier and earlier.value) == Tool.CLOUDFORMATION
-        is_recommended = self.context.chooses_tool_last and tool in (Tool.EKSCTL, Tool.KUBEADM)
+        is_recommended = self.context.chooses_tool_last and tool is Tool.EKSCTL
         if not (is_chosen or is_recommended):
             return after
         result = apply_changes(after, build_cloudformation_patch(after))
@@ -388,7 +440,7 @@ def _get_sizing_inputs(design: Design) -> tuple[object, ...]:
 def label_answer(question: Decision, value: object) -> str:
     """Return an answer as its option shows it."""
     if question is decisions.ZONE_COUNT:
-        return f"{value} AZ{'' if value == 1 else 's'}"
+        return "1 AZ" if value == 1 else f"{value} AZs"
     return decisions.label(question.path, value)
 
 

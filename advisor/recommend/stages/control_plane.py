@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from advisor.decisions.conditions import STACK_GAPS
 from advisor.decisions.offers import name_tool
 from advisor.model.design import Design
 from advisor.model.queries.node_zones import count_zones
@@ -42,16 +43,17 @@ def choose_type_for_tool(design: Design) -> Iterator[Choice]:
 
 
 def choose_tool(design: Design) -> Iterator[Choice]:
-    """Choose kops for a self-managed control plane. The tools for EKS are a matter of habit."""
+    """Choose kops, or the stack for external etcd. The tools for EKS are a matter of habit."""
     tool = design.provisioner.tool
-    if not design.control_plane.managed and design.etcd.topology is not EtcdTopology.DEDICATED:
+    if design.control_plane.managed:
+        yield keep(tool.value, f"{name_tool(tool)} builds this design. Use the tool that you know.")
+    elif design.etcd.topology is EtcdTopology.DEDICATED:
+        reason = f"Only the CloudFormation stack creates the etcd instances. {STACK_GAPS}"
+        stack = Tool.CLOUDFORMATION.value
+        yield prefer(stack, "stack-for-external-etcd", reason, rival=Tool.KUBEADM.value)
+    else:
         reason = "kops creates the instances and replaces failed control plane nodes."
         yield prefer(Tool.KOPS.value, "complete-tool", reason, rival=Tool.KUBEADM.value)
-    elif tool is Tool.KUBE_AWS:
-        reason = "kube-aws is retired. kubeadm can set up external etcd."
-        yield prefer(Tool.KUBEADM.value, "maintained-software", reason)
-    else:
-        yield keep(tool.value, f"{name_tool(tool)} builds this design. Use the tool that you know.")
 
 
 def choose_node_count(design: Design, most_nodes: int = 0) -> Iterator[Choice]:

@@ -23,7 +23,7 @@ from advisor.report.architecture.grouping import (
     ResourceGroup,
 )
 from advisor.report.architecture.model import Area, Part, Symbol
-from advisor.report.layout.text import capitalize_first
+from advisor.text import capitalize_first
 
 _SERVICES: Final = {
     ResourceKind.BUCKET: ("S3", Symbol.STORAGE),
@@ -32,6 +32,7 @@ _SERVICES: Final = {
     ResourceKind.FILE_SYSTEM: ("EFS", Symbol.STORAGE),
     ResourceKind.LOG_GROUP: ("CloudWatch Logs", Symbol.LOGS),
     ResourceKind.METRICS: ("Metrics", Symbol.LOGS),
+    ResourceKind.ALARM: ("CloudWatch alarms", Symbol.LOGS),
     ResourceKind.KMS_KEY: ("KMS", Symbol.KEY),
     ResourceKind.WEB_ACL: ("AWS WAF", Symbol.SERVICE),
     ResourceKind.HOSTED_ZONE: ("Route 53 (global)", Symbol.INTERNET),
@@ -49,6 +50,7 @@ RESOURCE_PURPOSES: Final = {
     "prometheus-volume": "Prometheus",
     "managed-prometheus": "Managed Prometheus",
     "container-insights": "Container Insights",
+    "alarms": "etcd, certificates",
     "key-secrets": "Secrets encryption",
     "key-logs": "log encryption",
     "access-logs": "access logs",

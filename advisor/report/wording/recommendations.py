@@ -7,6 +7,7 @@ from collections.abc import Collection, Sequence
 from decimal import Decimal
 
 from advisor.changes.update_behavior import IRREVERSIBLE_FIELDS
+from advisor.decisions.conditions import STACK_GAPS, is_self_managed_stack
 from advisor.decisions.offers import name_tool
 from advisor.decisions.patches.autoscaler_switch import can_export_karpenter
 from advisor.decisions.wording.field_titles import name_field
@@ -14,8 +15,7 @@ from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.derived_fields import has_derived_architecture, is_derived, list_given_fields
 from advisor.model.design import Design, is_imported
-from advisor.model.dollars import format_whole_dollars
-from advisor.model.vocabulary import NodeAutoscaler, Tool
+from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.capacity.required_sizes import compute_size_increases
 from advisor.recommend import Departure, OptionRow
 from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
@@ -24,7 +24,7 @@ from advisor.recommend.answers.given_counts import UndersizedGroup
 from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS
 from advisor.recommend.ranking.platform_names import get_platform_name
 from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR
-from advisor.report.layout.text import join_words
+from advisor.text import format_whole_dollars, join_words
 
 
 def describe_departure(departure: Departure) -> str:
@@ -115,15 +115,11 @@ def describe_leaving_eks(before: Design, after: Design, answered: Collection[str
     )
 
 
-def describe_taking_kubeadm(before: Design, after: Design, answered: Collection[str]) -> str:
-    """Say that an answer has led to kubeadm, and which tool also creates the instances."""
-    old, new = before.provisioner.tool, after.provisioner.tool
-    if new is not Tool.KUBEADM or old is new or TOOL in answered:
+def describe_taking_stack(before: Design, after: Design, answered: Collection[str]) -> str:
+    """Say that an answer has led to the self-managed stack, and what that lacks."""
+    if is_self_managed_stack(before) or not is_self_managed_stack(after) or TOOL in answered:
         return ""
-    return (
-        f"{name_tool(old)} cannot build that answer, so the tool is now kubeadm, which creates no "
-        "instances. To switch to CloudFormation instead, add --answer tool=cloudformation."
-    )
+    return f"That answer needs the self-managed CloudFormation stack. {STACK_GAPS}"
 
 
 def describe_leaving_karpenter(before: Design, after: Design, answered: Collection[str]) -> str:

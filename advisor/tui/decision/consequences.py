@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
-from advisor.decisions.conditions import is_self_managed_stack
+from advisor.decisions.conditions import STACK_GAPS, is_self_managed_stack
 from advisor.decisions.offers import name_tool
 from advisor.model.derived_fields import has_given_tool
 from advisor.model.design import is_imported
@@ -17,14 +17,16 @@ from advisor.recommend.ranking.capabilities import describe_losses_briefly
 from advisor.report.wording.scenarios import name_failure
 from advisor.rules import Finding, Severity
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioId
+from advisor.text import capitalize_first
 from advisor.tui.rendering.outcomes import OUTCOME_SYMBOLS, describe_outcome
 from advisor.tui.rendering.theme import ERROR, SEVERITY_SYMBOLS, SUCCESS, WARNING
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
-    from advisor.recommend import FieldChange, OptionRow
+    from advisor.recommend import OptionRow
 
 NO_EXTERNAL_ETCD: Final = "▲ Gives up external etcd"
+_STACK_WARNING: Final = f"▲ Uses CloudFormation. {STACK_GAPS}"
 
 
 def list_consequences(
@@ -45,19 +47,26 @@ def list_consequences(
     worse = [change for change in changes if change.worse]
     is_grave = [c.scenario.id in required and c.after.outcome is not Outcome.UNKNOWN for c in worse]
     advice = [finding for finding in row.caused_problems if finding.severity is Severity.ADVICE]
-    price_note = row.price_note[:1].upper() + row.price_note[1:]
+    price_note = capitalize_first(row.price_note)
     losses = []
     if row.removes and row.design and not row.option.written:  # a written drawback is more exact
         losses = describe_losses_briefly(row.baseline.design, row.design)
-    phrases = [
-        *[Content.styled(NO_EXTERNAL_ETCD, WARNING)] * gives_up_external_etcd(row),
+    phrases = []
+    if gives_up_external_etcd(row):
+        phrases.append(Content.styled(NO_EXTERNAL_ETCD, WARNING))
+    phrases += [
         *(Content.styled(f"▲ {loss}", WARNING) for loss in losses),
         *map(_render_scenario_change, compress(worse, is_grave)),
         *(_render_finding(each) for each in row.caused_problems if each.severity is Severity.ERROR),
-        *([Content.styled(f"▲ Needs {row.needs}", WARNING)] if row.needs else []),
-        *([_render_learning_stack(row)] if leads_to_learning_stack(row) else []),
-        *(_render_finding(finding) for finding in row.caused_problems if finding not in advice),
-        *([Content(price_note)] if price_note else []),
+    ]
+    if row.needs:
+        phrases.append(Content.styled(f"▲ Needs {row.needs}", WARNING))
+    if leads_to_stack(row):
+        phrases.append(Content.styled(_STACK_WARNING, WARNING))
+    phrases += [_render_finding(each) for each in row.caused_problems if each not in advice]
+    if price_note:
+        phrases.append(Content(price_note))
+    phrases += [
         *(
             Content.styled(f"▲ Not priced: {charge}", WARNING)
             for charge in row.unpriced
@@ -74,9 +83,7 @@ def list_consequences(
 def has_grave_consequence(row: OptionRow) -> bool:
     """Return whether an option removes or needs something, or adds an error or a warning."""
     has_problem = any(finding.severity is not Severity.ADVICE for finding in row.caused_problems)
-    return bool(
-        row.refused or row.removes or row.needs or has_problem or leads_to_learning_stack(row)
-    )
+    return bool(row.refused or row.removes or row.needs or has_problem or leads_to_stack(row))
 
 
 def describe_switch(row: OptionRow | None) -> str:
@@ -86,12 +93,12 @@ def describe_switch(row: OptionRow | None) -> str:
     before, after = row.baseline.design, row.design
     if before.control_plane.managed != after.control_plane.managed:
         return "needs EKS" if after.control_plane.managed else "leaves EKS"
-    if needs_tool_for_external_etcd(row):
-        return f"leaves {name_tool(before.provisioner.tool)}"  # kubeadm can build it too
+    if leads_to_stack(row):
+        return f"leaves {name_tool(before.provisioner.tool)}"  # "needs CloudFormation" is too wide
     # A tool that is still to be chosen matters only if it changes the architecture.
     moves_etcd = before.etcd.topology != after.etcd.topology and row.path != "etcd.topology"
     matters = is_imported(before) or has_given_tool(before) or moves_etcd
-    return f"needs {row.option.switches_to}" if matters or leads_to_learning_stack(row) else ""
+    return f"needs {row.option.switches_to}" if matters else ""
 
 
 def gives_up_external_etcd(row: OptionRow) -> bool:
@@ -102,33 +109,10 @@ def gives_up_external_etcd(row: OptionRow) -> bool:
     return before is EtcdTopology.DEDICATED and after is not before
 
 
-def leads_to_learning_stack(row: OptionRow) -> bool:
+def leads_to_stack(row: OptionRow) -> bool:
     """Return whether an option leaves only the CloudFormation stack that runs kubeadm."""
     after = row.design or row.baseline.design
     return is_self_managed_stack(after) and not is_self_managed_stack(row.baseline.design)
-
-
-def needs_tool_for_external_etcd(row: OptionRow) -> bool:
-    """Return whether an option is external etcd, and the design's tool cannot create it."""
-    if row.design is None or row.path != "etcd.topology" or not leads_to_learning_stack(row):
-        return False
-    switches_tool = row.design.provisioner.tool is not row.baseline.design.provisioner.tool
-    return switches_tool and row.design.etcd.topology is EtcdTopology.DEDICATED
-
-
-def list_dependent_changes(row: OptionRow) -> list[FieldChange]:
-    """List what an option changes too, without a tool that the user is asked for next."""
-    if not needs_tool_for_external_etcd(row):
-        return list(row.dependent_changes)
-    return [change for change in row.dependent_changes if change.path != "provisioner.tool"]
-
-
-def _render_learning_stack(row: OptionRow) -> Content:
-    if not needs_tool_for_external_etcd(row):
-        return Content.styled("▲ This CloudFormation stack is not meant for production", WARNING)
-    before = name_tool(row.baseline.design.provisioner.tool)
-    text = f"▲ {before} cannot build this. You will choose kubeadm or CloudFormation"
-    return Content.styled(text, WARNING)
 
 
 def list_failure_causes(row: OptionRow) -> list[Content]:

@@ -9,7 +9,6 @@ from textual.content import Content
 from advisor.report.wording.setup import explain_setup
 from advisor.tui.decision.consequences import (
     list_consequences,
-    list_dependent_changes,
     list_failure_causes,
 )
 from advisor.tui.decision.notable_changes import select_notable_changes
@@ -100,7 +99,7 @@ def _render_dependent_changes(row: OptionRow, width: int) -> list[Content]:
     """Name the changes that fit whole on one line, those on the route first, and count the rest."""
     before = row.baseline.design
     changes = select_notable_changes(
-        list_dependent_changes(row), row.decision, before, row.design or before
+        row.dependent_changes, row.decision, before, row.design or before
     )
     line = Content.styled("Also changes", f"bold {MUTED}")
     for position, change in enumerate(changes):

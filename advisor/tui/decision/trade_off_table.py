@@ -13,7 +13,7 @@ from advisor.tui.decision.consequences import (
     NO_EXTERNAL_ETCD,
     describe_switch,
     gives_up_external_etcd,
-    leads_to_learning_stack,
+    leads_to_stack,
 )
 from advisor.tui.decision.table import ASSUMED, GAP, Column, OptionTable
 from advisor.tui.questions.question import QuestionChoice
@@ -114,4 +114,4 @@ def _rate_drawback(row: OptionRow) -> Severity | None:
         return Severity.ERROR
     if row.caused_problems:
         return row.caused_problems[0].severity
-    return Severity.WARNING if row.removes or leads_to_learning_stack(row) else None
+    return Severity.WARNING if row.removes or leads_to_stack(row) else None

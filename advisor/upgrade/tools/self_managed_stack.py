@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from functools import cached_property
 from typing import Any, Final
 
@@ -11,36 +10,27 @@ from advisor.changes import Loss
 from advisor.errors import ExportError
 from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.aws.writing.stacks.template import to_stack_name
+from advisor.formats.cloudformation.planner.outdated_instances import (
+    REPLACE_SCRIPT,
+    list_etcd_risks,
+    require_current_stack,
+)
 from advisor.formats.cloudformation.planner.template_update import plan_exported_update
 from advisor.formats.cloudformation.self_managed import build_template
-from advisor.formats.cloudformation.tags import ALARM_TOPIC
-from advisor.formats.exporting.cluster_steps.older_nodes import (
-    replace_each_node,
-    terminate_instance,
-)
+from advisor.formats.exporting.cluster_steps.older_nodes import NODE
 from advisor.formats.exporting.comments import strip_comments
-from advisor.formats.steps.calls import (
-    Call,
-    Expansion,
-    call_program,
-)
-from advisor.formats.steps.step import Mode, Prose, Step
+from advisor.formats.steps.calls import Call, Expansion, Word, call_program
+from advisor.formats.steps.step import Consent, Mode, Prose, Step
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
 from advisor.model.vocabulary import EtcdTopology
 from advisor.upgrade.inventory import Component, ComponentKind
 from advisor.upgrade.local_disks import find_disk_losses
-from advisor.upgrade.stages import (
-    CHECK_NODES,
-    Host,
-    Stage,
-    explain_call,
-    explain_step,
-)
+from advisor.upgrade.stages import CHECK_NODES, Host, Stage, explain_step
 from advisor.upgrade.tools.base import StepChange
 from advisor.upgrade.tools.kubeadm import KubeadmUpgrade
 
-_TERMINATE: Final = "aws autoscaling terminate-instance-in-auto-scaling-group"
+_SCRIPT: Final = Expansion(f'"${{FOLDER:?set FOLDER to the exported folder}}"/{REPLACE_SCRIPT}')
 
 
 class SelfManagedStackUpgrade(KubeadmUpgrade):
@@ -69,15 +59,10 @@ class SelfManagedStackUpgrade(KubeadmUpgrade):
 
     def build_steps(self, change: StepChange) -> Iterator[Step | Stage]:
         stack = Stack(to_stack_name(self.deployment.design.name), self.deployment.aws_options)
-        # Older stacks keep their CAs elsewhere, so replaced instances would never start.
-        check = Step(
-            "Check that the stack can be updated",
-            [stack.call("describe-stack-resource", "--logical-resource-id", ALARM_TOPIC)],
-            "aws cloudformation describe-stack-resource",
-        )
-        yield explain_step(check, "fails for a stack from an older export, which cannot be updated")
+        yield require_current_stack(stack)
         yield from self.upgrade_control_plane(change)
         yield from self._update_stack(stack, change.step.rung.end)
+        yield self._list_outdated_instances()
         if self._has_external_etcd():
             yield Stage([self._replace_etcd()], Host.EACH_ETCD_INSTANCE)
         yield Stage([self._replace_workers()], Host.EACH_WORKER)
@@ -103,27 +88,36 @@ class SelfManagedStackUpgrade(KubeadmUpgrade):
         except ExportError:
             return {}  # the step's export reports it
 
+    def _call_script(self, *arguments: Word) -> Call:
+        """The folder's script checks the cluster's health, and waits for each replacement."""
+        profile = self.deployment.aws_profile
+        selection = ("env", f"CLI_PROFILE={profile}") if profile else ()
+        return call_program(*selection, _SCRIPT, *arguments)
+
+    def _list_outdated_instances(self) -> Step:
+        kinds = ("etcd", "workers") if self._has_external_etcd() else ("workers",)
+        calls = [self._call_script("--list", kind) for kind in kinds]
+        return Step("List the outdated instances", calls, REPLACE_SCRIPT)
+
     def _replace_etcd(self) -> Step:
         instance = Expansion('"${INSTANCE:?set INSTANCE to the instance ID}"')
-        step = Step(
+        risks = list_etcd_risks(self.deployment.design)
+        call = self._call_script(instance, "--upgrade", *(risk.option for risk in risks))
+        return Step(
             "Replace the etcd instances",
-            [terminate_instance(instance, self.deployment.aws_options)],
-            _TERMINATE,
+            [*(Prose(risk.warning, Consent.PERSON) for risk in risks), call],
+            REPLACE_SCRIPT,
             mode=Mode.FOR_EACH,
             variables=("INSTANCE",),
         )
-        return explain_step(
-            step, "continue when sudo k8s-machine wait-until-ready succeeds on its replacement"
-        )
 
     def _replace_workers(self) -> Step:
+        step = Step(
+            "Drain and replace the older nodes",
+            [self._call_script(NODE, "--upgrade")],
+            REPLACE_SCRIPT,
+            mode=Mode.FOR_EACH,
+            variables=("NODE",),
+        )
         groups = printable(", ".join(self.disk_losses), 200)
-        exception = f"skip the nodes of {groups}; see the manual steps" if groups else ""
-        step = replace_each_node("", self.deployment.aws_options)
-        lookup, drain, terminate = step.calls
-        parts: list[Call | Prose] = [
-            lookup,
-            *explain_call(drain, "kubectl drain", exception),
-            *explain_call(terminate, _TERMINATE, "continue when its replacement is Ready"),
-        ]
-        return replace(step, parts=parts)
+        return explain_step(step, groups and f"skip the nodes of {groups}; see the manual steps")

@@ -2,8 +2,8 @@
 # October 2016, "true HA" on eight instances
 # Fill in first: control_plane.dns_zone (2016-true-ha.example.com), KeyName=....
 #
-# This template is for learning and experiments: it shows every component of a self-managed
-#   cluster. For production, use kops, which is a maintained equivalent.
+# This stack is the recommended way to run external etcd. The stack has never been booted on
+#   AWS, cannot restore a backup into a new stack, and has no IAM login.
 # The template exceeds 51,200 bytes, so the AWS CLI must upload it to S3 for CloudFormation. Run
 #   export BUCKET=NAME with any private bucket of yours in eu-central-1. To create one, run aws s3
 #   mb s3://NAME --region eu-central-1. The stack does not need the bucket afterwards.
@@ -12,7 +12,7 @@
 #   until you install a CNI and the AWS cloud controller manager.
 #
 # Not exported: etcd.version, network.dns.replicas, load_balancing.kind, load_balancing.count
-#   and 10 more.
+#   and 9 more.
 # For the other files and a README with all steps, run k8s-advisor export -o DIR.
 AWSTemplateFormatVersion: "2010-09-09"
 Description: "Kubernetes cluster 2016-true-ha, formed by kubeadm"
@@ -265,7 +265,7 @@ Mappings:
           route_from "$(metadata local-ipv4)" "$(find_link "$first")" \
             "$(metadata "network/interfaces/macs/$first/subnet-ipv4-cidr-block")" 1101
           route_from "$ADDRESS" "$link" "$subnet" 1102
-          ip route replace "$subnet" dev "$link" src "$ADDRESS" metric 50
+          ip route replace "$subnet" dev "$link" src "$ADDRESS"
           gateway=$(ip route show default table 1102 | cut -d' ' -f3)
           for range in $(metadata "network/interfaces/macs/$mac/vpc-ipv4-cidr-blocks"); do
             ip route replace "$range" via "$gateway" dev "$link" src "$ADDRESS"
@@ -280,9 +280,13 @@ Mappings:
           systemctl daemon-reload
           systemctl enable --now "k8s-$1.timer"
         }
-        report_metric() {
-          aws cloudwatch put-metric-data --namespace k8s-advisor --dimensions "Stack=$STACK" \
-            --metric-name "$1" --value "$2"
+        report_metrics() {
+          local data=()
+          while (($# > 0)); do
+            data+=("MetricName=$1,Value=$2,Dimensions=[{Name=Stack,Value=$STACK}]")
+            shift 2
+          done
+          aws cloudwatch put-metric-data --namespace k8s-advisor --metric-data "${data[@]}"
         }
         run_kubeadm() {
           local version
@@ -344,7 +348,7 @@ Mappings:
           if ((${days% *} < RENEW_BELOW_DAYS)); then
             touch "$FILES/renewing"
           fi
-          report_metric CertificateDaysLeft "${days#* }" || say "Cannot report the expiry to CloudWatch."
+          report_metrics CertificateDaysLeft "${days#* }" || say "Cannot report the expiry to CloudWatch."
           if [[ -f $FILES/renewing ]]; then
             run_kubeadm "$LOCAL_CONFIG" certs renew all
             stop_containers 'kube-apiserver|kube-controller-manager|kube-scheduler'
@@ -358,6 +362,7 @@ Mappings:
     EtcdData:
       Text: |
         DATA=$VOLUME/data
+        LOCAL_ETCD=https://127.0.0.1:2379
         INCOMPLETE=$VOLUME/incomplete
         has_etcd_data() { [[ -d $DATA/member && ! -f $INCOMPLETE ]]; }
         run_etcd_tool() {
@@ -392,16 +397,16 @@ Mappings:
             grep -q '^"Leader" : [1-9]' <<<"$status" && echo "$status"
         }
         backup() {
-          local status member leader today snapshot=$VOLUME/backup.db endpoint=https://127.0.0.1:2379
+          local status member leader today snapshot=$VOLUME/backup.db
           [[ -n $BUCKET ]] || fail "Backups are disabled (etcd.backup.enabled)."
           exec 9>"$FILES/backup.lock"
           flock 9
-          trap '(($? == 0)) || report_metric EtcdBackups 0' EXIT
-          status=$(retry 10 3 read_status_with_leader "$endpoint") || fail "etcd is down or has no leader."
+          trap '(($? == 0)) || report_metrics EtcdBackups 0' EXIT
+          status=$(retry 10 3 read_status_with_leader "$LOCAL_ETCD") || fail "etcd is down or has no leader."
           member=$(grep -oP '^"MemberID" : \K\d+' <<<"$status")
           leader=$(grep -oP '^"Leader" : \K\d+' <<<"$status")
           [[ $member == "$leader" ]] || return 0
-          run_etcdctl "$endpoint" snapshot save "$snapshot"
+          run_etcdctl "$LOCAL_ETCD" snapshot save "$snapshot"
           aws s3 cp --only-show-errors "$snapshot" "s3://$BUCKET/recent/$(date -u +%Y-%m-%dT%H%M%SZ).db"
           today=$(date -u +%F)
           if ! grep -qsx "$today" "$VOLUME/last-daily-backup"; then
@@ -409,7 +414,7 @@ Mappings:
             echo "$today" >"$VOLUME/last-daily-backup"
           fi
           rm "$snapshot"
-          report_metric EtcdBackups 1
+          report_metrics EtcdBackups 1
         }
         start_backups() {
           [[ -n $BUCKET ]] || return 0
@@ -449,7 +454,121 @@ Mappings:
           retry 180 5 test -f "$READY" 2>/dev/null ||
             fail "The node is not ready after 15 minutes. See: journalctl -u k8s-machine"
         }
-        MEMBER_COMMANDS='start backup renew prepare-restore stop-for-restore finish-restore wait-until-ready'
+        MEMBER_COMMANDS='start backup renew report-health maintain defragment'
+        MEMBER_COMMANDS+=' prepare-restore stop-for-restore finish-restore wait-until-ready'
+    EtcdHealth:
+      Text: |
+        call_etcd() {
+          local pki=/etc/kubernetes/pki/etcd
+          curl -fsS --max-time 10 --cacert "$pki/ca.crt" --cert "$pki/healthcheck-client.crt" \
+            --key "$pki/healthcheck-client.key" "$@"
+        }
+        is_etcd_healthy() { call_etcd "$1/health?exclude=NOSPACE" >/dev/null; }
+        read_etcd_metric() {
+          local metrics
+          metrics=$(call_etcd "$1/metrics") || return
+          awk -v name="$2" '$1 == name { printf "%.0f\n", $2; found = 1 } END { exit !found }' <<<"$metrics"
+        }
+        list_etcd_members() {
+          local members peer url
+          members=$(call_etcd https://127.0.0.1:2379/v3/cluster/member/list --data '{}') || return
+          members=$(grep -o 'https://[^"]*:2380' <<<"$members") || return
+          for peer in $members; do
+            url=${peer%:2380}:2379
+            if ! is_etcd_healthy "$url"; then
+              echo "$url unhealthy"
+            elif [ "$(read_etcd_metric "$url" etcd_server_is_leader)" = 1 ]; then
+              echo "$url leader"
+            else
+              echo "$url follower"
+            fi
+          done
+        }
+    EtcdMaintenance:
+      Text: |
+        RECLAIMABLE_PERCENT=10
+        measure_quota_use() {
+          local size quota
+          size=$(read_etcd_metric "$1" "$2")
+          quota=$(read_etcd_metric "$1" etcd_server_quota_backend_bytes)
+          echo "$((100 * size / quota))"
+        }
+        report_health() {
+          local members unhealthy has_leader used
+          if ! members=$(list_etcd_members); then
+            report_metrics EtcdUnhealthyMembers 1 EtcdHasLeader 0
+            return
+          fi
+          unhealthy=$(awk '$2 == "unhealthy" { count++ } END { print count + 0 }' <<<"$members")
+          has_leader=$(read_etcd_metric "$LOCAL_ETCD" etcd_server_has_leader)
+          used=$(measure_quota_use "$LOCAL_ETCD" etcd_mvcc_db_total_size_in_bytes)
+          report_metrics EtcdUnhealthyMembers "$unhealthy" EtcdHasLeader "$has_leader" \
+            EtcdQuotaUsedPercent "$used"
+        }
+        is_etcd_leader() { [[ $(read_etcd_metric "$LOCAL_ETCD" etcd_server_is_leader) == 1 ]]; }
+        can_defragment() {
+          local members
+          members=$(list_etcd_members) && [[ $members != *unhealthy* ]] && is_etcd_leader
+        }
+        require_healthy_members() {
+          retry 6 5 can_defragment ||
+            fail "Stopped defragmenting: an etcd member is unhealthy, or the leader has changed."
+        }
+        defragment_members() {
+          local members url size used
+          members=$(list_etcd_members | sort -k 2 | cut -d ' ' -f 1)
+          for url in $members; do
+            require_healthy_members
+            size=$(measure_quota_use "$url" etcd_mvcc_db_total_size_in_bytes)
+            used=$(measure_quota_use "$url" etcd_mvcc_db_total_size_in_use_in_bytes)
+            if (($1 == 0 || size - used >= $1)); then
+              run_etcdctl "$url" defrag --command-timeout 10m
+            fi
+          done
+        }
+        recover_from_full_database() {
+          local status revision members url size
+          status=$(read_status_with_leader "$LOCAL_ETCD")
+          revision=$(grep -oP '^"Revision" : \K\d+' <<<"$status")
+          run_etcdctl "$LOCAL_ETCD" compact --physical --command-timeout 10m "$revision" ||
+            say "Continuing without a new compaction."
+          defragment_members 0
+          members=$(list_etcd_members | cut -d ' ' -f 1)
+          for url in $members; do
+            size=$(measure_quota_use "$url" etcd_mvcc_db_total_size_in_bytes)
+            ((size < 95)) || fail "$url still uses $size% of its quota. Delete unused objects."
+          done
+          require_healthy_members
+          run_etcdctl "$LOCAL_ETCD" alarm disarm
+        }
+        reclaim_space() {
+          local alarms
+          exec 9>"$FILES/backup.lock"
+          flock 9
+          require_healthy_members
+          alarms=$(run_etcdctl "$LOCAL_ETCD" alarm list)
+          if [[ $alarms == *NOSPACE* ]]; then
+            recover_from_full_database
+          else
+            defragment_members "$1"
+          fi
+        }
+        maintain() {
+          local members
+          is_etcd_leader || return 0
+          members=$(list_etcd_members)
+          [[ $members == *$'\n'* ]] || return 0
+          reclaim_space "$RECLAIMABLE_PERCENT"
+        }
+        defragment() {
+          is_etcd_leader || fail "Run this on the etcd leader. The members are:"$'\n'"$(list_etcd_members)"
+          reclaim_space 0
+        }
+        start_etcd_timers() {
+          start_backups
+          start_timer report-health 1
+          start_timer maintain 10
+        }
     Control:
       Text: |
         INIT_CONFIG=$FILES/init.yaml
@@ -478,7 +597,7 @@ Mappings:
           openssl pkey -pubout -out "$PKI/sa.pub" <<<"$key"
           if [[ -f $FILES/encryption.template ]]; then
             # shellcheck disable=SC2034
-            ENCRYPTION_KEY=$(read_secret encryption-key openssl rand -base64 32)
+            ENCRYPTION_KEY=$(IS_NEW_CLUSTER=yes read_secret encryption-key openssl rand -base64 32)
             install -d -m 0700 /etc/kubernetes/encryption
             (umask 077 && fill "$FILES/encryption.template" ENCRYPTION_KEY >/etc/kubernetes/encryption/providers.yaml)
           fi
@@ -552,7 +671,7 @@ Mappings:
           start_renewals
           publish
           start_timer publish 60
-          [[ $STACKED == no ]] || start_backups
+          [[ $STACKED == no ]] || start_etcd_timers
           report_ready
         }
         run_command "$MEMBER_COMMANDS publish" "$@"
@@ -560,12 +679,6 @@ Mappings:
       Text: |
         LOCAL_CONFIG=$FILES/member.yaml
         RUNS_ETCD=yes
-        is_healthy() {
-          local answer
-          answer=$(curl -sf --max-time 10 --cacert "$PKI/etcd/ca.crt" --key "$PKI/etcd/healthcheck-client.key" \
-            --cert "$PKI/etcd/healthcheck-client.crt" https://127.0.0.1:2379/health) &&
-            [[ $answer == *'"health":"true"'* ]]
-        }
         write_config() {
           # shellcheck disable=SC2034
           local INITIAL_CLUSTER=$1 INITIAL_CLUSTER_STATE=$2
@@ -604,9 +717,9 @@ Mappings:
           attach_volume
           [[ -f $CONFIGURED ]] || configure_member
           start_renewals
-          retry 60 5 is_healthy || fail "Waiting for etcd to have a quorum."
+          retry 60 5 is_etcd_healthy "$LOCAL_ETCD" || fail "Waiting for etcd to have a quorum."
           write_parameter "members/$MEMBER" joined --overwrite
-          start_backups
+          start_etcd_timers
           report_ready
         }
         run_command "$MEMBER_COMMANDS" "$@"
@@ -1476,27 +1589,6 @@ Resources:
           etcd:
             local:
               dataDir: /var/lib/etcd/data
-              extraArgs:
-                - name: name
-                  value: "${NODE_NAME}"
-                - name: initial-cluster
-                  value: "etcd-eu-central-1a-1=https://10.0.32.11:2380,etcd-eu-central-1b-1=https://10.0.64.11:2380,etcd-eu-central-1c=https://10.0.96.11:2380,etcd-eu-central-1a-2=https://10.0.32.12:2380,etcd-eu-central-1b-2=https://10.0.64.12:2380"
-                - name: initial-cluster-state
-                  value: new
-                - name: listen-peer-urls
-                  value: "https://${ADDRESS}:2380"
-                - name: listen-client-urls
-                  value: "https://127.0.0.1:2379,https://${ADDRESS}:2379"
-                - name: advertise-client-urls
-                  value: "https://${ADDRESS}:2379"
-                - name: initial-advertise-peer-urls
-                  value: "https://${ADDRESS}:2380"
-                - name: quota-backend-bytes
-                  value: "2147483648"
-                - name: auto-compaction-mode
-                  value: periodic
-                - name: auto-compaction-retention
-                  value: 8h
               serverCertSANs:
                 - "${ADDRESS}"
               peerCertSANs:
@@ -1519,6 +1611,14 @@ Resources:
               - Fn::FindInMap:
                   - Scripts
                   - EtcdData
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - EtcdHealth
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - EtcdMaintenance
                   - Text
               - Fn::FindInMap:
                   - Scripts
@@ -1560,6 +1660,8 @@ Resources:
                 Value: 2016-true-ha-ControlPlane
               - Key: kubernetes.io/cluster/2016-true-ha
                 Value: owned
+              - Key: k8s-advisor/files
+                Value: "841caf251085"
         UserData:
           Fn::Base64:
             Fn::Join:
@@ -1841,6 +1943,14 @@ Resources:
                   - Text
               - Fn::FindInMap:
                   - Scripts
+                  - EtcdHealth
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
+                  - EtcdMaintenance
+                  - Text
+              - Fn::FindInMap:
+                  - Scripts
                   - Etcd
                   - Text
     Properties:
@@ -1879,6 +1989,8 @@ Resources:
                 Value: 2016-true-ha-Etcd
               - Key: kubernetes.io/cluster/2016-true-ha
                 Value: owned
+              - Key: k8s-advisor/files
+                Value: "45932c2528e4"
         UserData:
           Fn::Base64:
             Fn::Join:
@@ -2368,6 +2480,7 @@ Resources:
         -u k8s-renew on the control plane and etcd nodes.
       MetricName: CertificateDaysLeft
       Statistic: Minimum
+      ComparisonOperator: LessThanThreshold
       Threshold: 30
       Period: 21600
       EvaluationPeriods: 1
@@ -2377,7 +2490,96 @@ Resources:
         - Name: Stack
           Value:
             Ref: AWS::StackName
+      AlarmActions:
+        - Ref: AlarmTopic
+  EtcdMemberAlarm:
+    Type: AWS::CloudWatch::Alarm
+    DependsOn:
+      - ControlPlaneEuCentral1aGroup
+      - ControlPlaneEuCentral1bGroup
+      - ControlPlaneEuCentral1cGroup
+      - EtcdEuCentral1a1Group
+      - EtcdEuCentral1b1Group
+      - EtcdEuCentral1cGroup
+      - EtcdEuCentral1a2Group
+      - EtcdEuCentral1b2Group
+    Properties:
+      AlarmDescription: >-
+        An etcd member of 2016-true-ha has been unhealthy for 10 minutes. Run crictl ps -a and
+        journalctl -u k8s-machine on its instance, and terminate no other member.
+      MetricName: EtcdUnhealthyMembers
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      Threshold: 1
+      EvaluationPeriods: 10
+      Statistic: Maximum
+      Period: 60
+      TreatMissingData: missing
+      Namespace: k8s-advisor
+      Dimensions:
+        - Name: Stack
+          Value:
+            Ref: AWS::StackName
+      AlarmActions:
+        - Ref: AlarmTopic
+  EtcdLeaderAlarm:
+    Type: AWS::CloudWatch::Alarm
+    DependsOn:
+      - ControlPlaneEuCentral1aGroup
+      - ControlPlaneEuCentral1bGroup
+      - ControlPlaneEuCentral1cGroup
+      - EtcdEuCentral1a1Group
+      - EtcdEuCentral1b1Group
+      - EtcdEuCentral1cGroup
+      - EtcdEuCentral1a2Group
+      - EtcdEuCentral1b2Group
+    Properties:
+      AlarmDescription: >-
+        No etcd member of 2016-true-ha has reported a leader for 3 minutes, so the Kubernetes
+        API may be down. Check the nodes that run etcd.
+      MetricName: EtcdHasLeader
       ComparisonOperator: LessThanThreshold
+      Threshold: 1
+      EvaluationPeriods: 3
+      InsufficientDataActions:
+        - Ref: AlarmTopic
+      Statistic: Maximum
+      Period: 60
+      TreatMissingData: missing
+      Namespace: k8s-advisor
+      Dimensions:
+        - Name: Stack
+          Value:
+            Ref: AWS::StackName
+      AlarmActions:
+        - Ref: AlarmTopic
+  EtcdQuotaAlarm:
+    Type: AWS::CloudWatch::Alarm
+    DependsOn:
+      - ControlPlaneEuCentral1aGroup
+      - ControlPlaneEuCentral1bGroup
+      - ControlPlaneEuCentral1cGroup
+      - EtcdEuCentral1a1Group
+      - EtcdEuCentral1b1Group
+      - EtcdEuCentral1cGroup
+      - EtcdEuCentral1a2Group
+      - EtcdEuCentral1b2Group
+    Properties:
+      AlarmDescription: >-
+        The etcd database of 2016-true-ha uses 80% of its quota, at which it rejects writes.
+        Delete unused objects and run k8s-machine defragment on the leader, or raise
+        etcd.quota_gib.
+      MetricName: EtcdQuotaUsedPercent
+      ComparisonOperator: GreaterThanOrEqualToThreshold
+      Threshold: 80
+      EvaluationPeriods: 5
+      Statistic: Maximum
+      Period: 60
+      TreatMissingData: missing
+      Namespace: k8s-advisor
+      Dimensions:
+        - Name: Stack
+          Value:
+            Ref: AWS::StackName
       AlarmActions:
         - Ref: AlarmTopic
   WorkersWorkersTemplate:
@@ -2446,6 +2648,8 @@ Resources:
                 Value: 2016-true-ha-Worker
               - Key: kubernetes.io/cluster/2016-true-ha
                 Value: owned
+              - Key: k8s-advisor/files
+                Value: f49407f08f3b
         UserData:
           Fn::Base64:
             Fn::Join:

@@ -34,6 +34,7 @@ _CUSTOM_COMMANDS = {
     ),
     "eks update-kubeconfig": ("name", "alias kubeconfig role-arn", 0),
     "s3 cp": ("", "content-type recursive only-show-errors", 2),
+    "s3 ls": ("", "recursive", 1),
     "s3 mb": ("", "", 1),
     "s3 rb": ("", "force", 1),
     "s3 rm": ("", "recursive", 1),
@@ -63,6 +64,8 @@ def parse_command(arguments: Sequence[str]) -> AwsCommand:
         if argument.startswith("--"):
             option, equals, value = argument[2:].partition("=")
             values = options[option] = [value] if equals else []
+            if option == "recursive":  # a switch of aws s3, which a path can follow
+                values = words
         else:
             values.append(argument)
     length = 3 if words[1:2] == ["wait"] else 2

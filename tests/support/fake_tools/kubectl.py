@@ -35,6 +35,7 @@ COMMAND_FLAGS = {
     "rollout restart": "",
     "rollout status": "--timeout=",
     "scale": "--replicas=",
+    "uncordon": "",
     "version": "--client -o,--output=",
     "wait": f"{_SELECTION} --all --for= --timeout=",
 }

@@ -35,7 +35,8 @@ _SHELL_FAKES: Final = {
     "kubeadm": '[ "$2" = --config ] || exec "$ACCOUNT/real/kubeadm" "$@"\n{python}',
     "sleep": 'exec "$ACCOUNT/real/sleep" 1',
     "curl": """case "$*" in
-  *' https://127.0.0.1:2379/'*|*' https://10.'*) exec "$ACCOUNT/real/curl" "$@" ;;
+  *' https://127.0.0.1:2379/'*|*' https://10.'*|*' kubernetes:6443:127.0.0.1 '*)
+    exec "$ACCOUNT/real/curl" "$@" ;;
   */latest/api/token) echo token ;;
   */latest/meta-data/*) all=$*; exec cat "$NODE/imds/${all##*/meta-data/}" ;;
   *' -o /etc/apt/keyrings/'*) ;;
@@ -287,8 +288,6 @@ class Account:
                 fake = f'exec {shlex.join([_PYTHON, "-S", str(_HERE / "fakes.py"), name])} "$@"'
                 body = _SHELL_FAKES.get(name, "{python}").replace("{python}", fake)
                 _write_script(self.folder / folder / name, body)
-        operator = shlex.join([_PYTHON, "-S", str(_HERE / "operator_aws.py")])
-        _write_script(self.folder / "workstation/aws", f'exec {operator} "$@"')
         (self.folder / "bashrc").write_text(
             'command_not_found_handle() { echo "$1" >>"$NODE/missing-programs"; return 127; }\n'
         )
@@ -327,32 +326,12 @@ class Account:
             list(pool.map(boot_node, nodes))
         return nodes
 
-    def run_restore_script(
-        self, text: str, *arguments: str, answer: str = ""
-    ) -> subprocess.CompletedProcess[str]:
-        """Run restore-etcd.sh, and start the services that it queues."""
-        members = self.list_nodes("ControlPlane|Etcd")
-        (self.folder / "members.json").write_text(json.dumps({n.id: n.enter for n in members}))
-        for queued in self.folder.glob("nodes/*/queued/*"):
-            queued.unlink()
-        with ThreadPoolExecutor(len(members) + 1) as pool:
-            script = pool.submit(
-                subprocess.run,
-                ["bash", "-c", text, "restore-etcd.sh", *arguments],
-                input=answer,
-                capture_output=True,
-                text=True,
-                timeout=_TIMEOUT_SECONDS,
-                env={"PATH": f"{self.folder}/workstation:{_HOST_PATH}", "ACCOUNT": self.folder},
-            )
-
-            def run_systemd(node: Node) -> None:
-                while not script.done():
-                    node.start_service()
-                    time.sleep(0.2)
-
-            list(pool.map(run_systemd, members))
-            return script.result()
+    def boot_members(self) -> None:
+        """Boot the etcd instances together, and then one control plane node after the other."""
+        if etcd := self.list_groups("Etcd"):
+            self.boot(*etcd)
+        for group in self.list_groups("ControlPlane"):
+            self.boot(group)
 
     def list_backups(self) -> list[str]:
         """Return the keys in the backup bucket."""

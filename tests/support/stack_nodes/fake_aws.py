@@ -2,10 +2,12 @@
 
 import json
 import os
+import re
 import sys
 from fnmatch import fnmatchcase
 
 _PARAMETER_ARN = "arn:aws:ssm:eu-central-1:123456789012:parameter"
+_METRIC_DATUM = r"MetricName=(\w+),Value=(-?\d+),Dimensions=\[\{Name=(\w+),Value=([\w-]+)\}\]"
 _MAX_PARAMETER_BYTES = 4096  # the free standard tier
 # The part of AmazonSSMManagedInstanceCore that concerns parameters.
 _SESSION_MANAGER = {
@@ -81,8 +83,8 @@ def run(arguments, account, instance):
             print(json.dumps({"Files": instance["files"]}))
     elif command == "put-metric-data":
         authorize()
-        words = ("--namespace", "--dimensions", "--metric-name", "--value")
-        _log(f"{account}/metrics", " ".join(map(option, words)))
+        data = arguments[arguments.index("--metric-data") + 1 :]
+        _log_metrics(f"{account}/metrics", option("--namespace"), data)
     else:
         authorize()
         key = arguments[-1].rpartition("=")[2]
@@ -94,6 +96,12 @@ def run(arguments, account, instance):
             "attach-network-interface": "",
         }
         print(answers[command])
+
+
+def _log_metrics(path, namespace, data):
+    for datum in data:
+        found = re.fullmatch(_METRIC_DATUM, datum) or _fail("InvalidParameterValue")
+        _log(path, found.expand(rf"{namespace} \3=\4 \1 \2"))
 
 
 def _use_parameter(command, path, arguments):

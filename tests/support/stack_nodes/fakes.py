@@ -155,7 +155,8 @@ def kubelet(_):
     extra_flags = {
         "etcd": ["--unsafe-no-fsync"],
         "kube-apiserver": ["--enable-priority-and-fairness=false", "--watch-cache=false"],
-        "kube-controller-manager": ["--controllers=bootstrapsigner", "--leader-elect=false"],
+        # This kubelet sends no heartbeats.
+        "kube-controller-manager": ["--node-monitor-grace-period=24h", "--leader-elect=false"],
     }
     registration = None
     while True:

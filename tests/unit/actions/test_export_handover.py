@@ -27,6 +27,6 @@ def test_the_wizard_counts_the_placeholders_that_the_readme_lists(preset, target
     assert sum(bool(each.path) for each in listed) == section.count("\n- ")
 
 
-def test_production_on_the_learning_stack_gets_advice():
+def test_production_on_the_stack_gets_advice():
     findings = get_context().evaluate(answer_preset("ha-kops", STACK)).findings.fired
     assert [each.severity for each in findings if each.rule == "CP-036"] == ["advice"]

@@ -11,12 +11,15 @@ from advisor.actions.export.tool_choice import (
     sort_targets,
 )
 from advisor.actions.recommend import fix_answers
+from advisor.decisions.conditions import STACK_GAPS
 from advisor.errors import AdvisorError
-from advisor.formats.writing import targets
+from advisor.formats.exporting.folder import list_files_with_readme
+from advisor.formats.writing import export, targets
 from advisor.model import paths
 from advisor.model.vocabulary import Tool
 from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
+from tests.unit.recommend.derivation.test_budgets import open_wizard, suggest
 
 
 @pytest.fixture(scope="module")
@@ -91,18 +94,37 @@ def test_the_design_carries_the_recommended_tool_until_one_is_chosen(context):
 
 
 @pytest.mark.slow
-def test_the_learning_stack_is_not_recommended_for_production(context):
-    session = open_session(context, "ha-kops", chooses_tool_last=True)
-    session.answer(get_question("etcd-topology"), "dedicated")
-    # The design keeps the one tool that exports the whole cluster, with the advice CP-036.
-    assert session.design.provisioner.tool == "cloudformation"
-    tools = [assess_target(session, target) for target in ("cloudformation", "kubeadm")]
-    recommendation = recommend_tool(tools, session.evaluation)
-    assert recommendation.target == "kubeadm"
-    assert recommendation.reason.endswith("you must maintain its installation scripts.")
-    alone = recommend_tool(tools[:1], session.evaluation)
-    assert alone.target == "cloudformation"
-    assert "scripts that you must maintain" in alone.reason
+@pytest.mark.parametrize(
+    ("topology", "tool", "rules"),
+    [
+        ("dedicated", "cloudformation", {"kops": "CP-003", "capa": "ETCD-020"}),
+        ("stacked", "kops", {"cloudformation": "CP-036"}),
+    ],
+)
+def test_every_route_recommends_the_same_tool(context, topology, tool, rules):
+    wizard = open_session(context, "eks-standard", chooses_tool_last=True)
+    wizard.answer(get_question("etcd-topology"), topology)
+    export_page = assess_all(wizard)[1]
+    asked = open_session(context, "eks-standard")
+    fix_answers(asked, [("etcd-topology", topology)], context.catalog)
+    on_kubeadm = open_session(context, "ha-kops")
+    fix_answers(on_kubeadm, [("tool", "kubeadm"), ("etcd-topology", topology)], context.catalog)
+    assert on_kubeadm.design.provisioner.tool == "kubeadm"
+    advice = wizard.advise(TOOL_QUESTION).recommendation
+    derived = open_wizard(suggest("production", 10, None).designs[0].evaluation.design)
+    derived.answer(get_question("etcd-topology"), topology)
+    tools = {each.design.provisioner.tool for each in (wizard, asked, derived)}
+    assert {*tools, export_page.target, advice.value} == {tool}
+
+    readme = list_files_with_readme(export("kubeadm", on_kubeadm.design, context.catalog))[-1].text
+    texts = [export_page.reason, advice.reason, readme]
+    assert f"export to {tool}," in readme
+    for other, rule in rules.items():
+        design = paths.replace(asked.design, {"provisioner.tool": other})
+        (finding,) = (f for f in context.evaluate(design).findings.fired if f.rule == rule)
+        assert f"`provisioner.tool: {tool}`" in finding.remedy
+        assert STACK_GAPS in f"{finding.message} {finding.remedy}"
+    assert {STACK_GAPS in text for text in texts} == {tool == "cloudformation"}
 
 
 def test_choosing_a_tool_does_not_return_to_an_earlier_architecture(context):
@@ -126,7 +148,7 @@ def test_a_target_that_cannot_build_the_design_says_what_would_have_to_change(co
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("preset", "recommended"), [("eks-standard", "cloudformation"), ("ha-kops", "kubeadm")]
+    ("preset", "recommended"), [("eks-standard", "cloudformation"), ("ha-kops", "cloudformation")]
 )
 def test_no_tool_wins_by_building_more_nat_gateways_than_were_chosen(context, preset, recommended):
     session = open_session(context, preset, chooses_tool_last=True)

@@ -9,6 +9,7 @@ from advisor.cost.assumed_usage import estimate_idle_usage, split_assumed_usage
 from advisor.cost.charges import METRIC_CHARGES
 from advisor.cost.excluded_charges import list_excluded_charges
 from advisor.evaluate import evaluate
+from advisor.formats.writing import export
 from advisor.plan.components.monitoring import measure_monitored_size
 from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.report.summary.comparison_costs import build_caveat_rows
@@ -24,7 +25,7 @@ from advisor.report.wording.totals import (
 )
 from advisor.tui.rendering.summary import render_requirements, render_summary, render_summary_line
 from tests.support.dates import TODAY
-from tests.support.tables import EKS, build_design, named_cases, sizes
+from tests.support.tables import EKS, KUBEADM_STACK, build_design, named_cases, sizes
 from tests.unit.evaluations import no_rules
 
 METRICS, LOGGING = "observability.metrics", "observability.logging"
@@ -230,3 +231,29 @@ GUARDDUTY = {"security.runtime_monitoring": True}
 )
 def test_a_priced_manual_step_is_named(changes, expected):
     assert describe_manual_charges(price(changes)) == expected
+
+
+def price_stack(changes):
+    """Return a self-managed stack, the lines of its alarms, and its excluded charges."""
+    evaluation = evaluate(build_design(KUBEADM_STACK | changes), bundled(), no_rules(), TODAY)
+    lines = [line for line in evaluation.bill.lines if line.resource == "alarms"]
+    return evaluation.design, lines, list_excluded(evaluation)
+
+
+@pytest.mark.parametrize("has_backups", [True, False])
+def test_each_alarm_of_the_stack_is_priced_with_its_metric(has_backups):
+    design, lines, excluded = price_stack({"etcd.backup.enabled": has_backups})
+    count = export("cloudformation", design, bundled()).text.count("AWS::CloudWatch::Alarm")
+    assert [line.amount for line in lines] == [count * Decimal("0.10"), count * Decimal("0.30")]
+    assert "PutMetricData" in excluded
+
+
+def test_another_self_managed_tool_has_no_alarms():
+    _, lines, _ = price_stack({"provisioner.tool": "kubeadm"})
+    assert not lines
+
+
+def test_the_alarms_of_an_imported_stack_are_named_but_not_counted():
+    _, lines, excluded = price_stack({"origin.tool": "cloudformation"})
+    assert not lines
+    assert "CloudWatch alarms" in excluded

@@ -300,7 +300,7 @@ def _checks(d: Design) -> Iterator[tuple[str, bool]]:
     )
     engine, pools = d.autoscaling.engine, d.nodes.pools
     kops = tool.tool == Tool.KOPS
-    eks_tools = (Tool.EKSCTL, Tool.CLOUDFORMATION, Tool.TERRAFORM)
+    eks_tools = (Tool.EKSCTL, Tool.TERRAFORM)
     yield "etcd managed iff EKS", managed != (d.etcd.topology == EtcdTopology.MANAGED)
     yield "tool cannot make EKS", managed and tool.tool in (Tool.KOPS, Tool.KUBEADM, Tool.KUBE_AWS)
     yield "tool makes EKS only", not managed and tool.tool in eks_tools

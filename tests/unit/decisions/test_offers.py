@@ -17,13 +17,17 @@ TOPOLOGY = decisions.find_decision_by_id("etcd-topology")
             "ha-kops",
             [
                 "Stacked",
-                "External (switches to kubeadm)",
+                "External (switches to cloudformation)",
                 "Managed by AWS (switches to EKS with eksctl)",
             ],
         ),
         (
             "eks-standard",
-            ["Managed by AWS", "Stacked (switches to kops)", "External (switches to kubeadm)"],
+            [
+                "Managed by AWS",
+                "Stacked (switches to kops)",
+                "External (switches to cloudformation)",
+            ],
         ),
     ],
 )

@@ -115,7 +115,7 @@ def test_each_type_that_a_writer_names_gets_the_tags_if_its_schema_has_them():
 
     root = Path(advisor.__file__).parents[1]
     folders = ("aws/writing", "bundle", "cloudformation/eks")
-    files = [file for each in folders for file in (root / "advisor/formats" / each).glob("*.py")]
+    files = [file for each in folders for file in (root / "advisor/formats" / each).rglob("*.py")]
     text = "".join(file.read_text() for file in (*files, *root.glob("data/addons/**/*.yaml")))
     kinds = re.findall(r'(?:build_cfn_resource\(\s*"|Type: )(AWS::\w+::\w+)', text)
     assert "AWS::SQS::Queue" in kinds

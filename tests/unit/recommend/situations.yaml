@@ -32,7 +32,7 @@
 - {name: production without an AZ requirement, preset: ha-kops,
    set: {goals.survive_zone_loss: false}, answers: {control-plane-count: 1},
    question: control-plane-count, expect: [3], source: "kops, High Availability: upgrades"}
-- {name: small kubeadm cluster with external etcd, preset: ha-kops,
+- {name: small cluster with external etcd, preset: ha-kops,
    answers: {etcd-topology: dedicated},
    question: etcd-topology, expect: [stacked], source: "etcd, Hardware: small cluster"}
 - {name: kubeadm cluster of over 1000 nodes, preset: ha-kops, answers: {tool: kubeadm},

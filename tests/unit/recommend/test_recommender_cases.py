@@ -238,7 +238,7 @@ def test_the_planned_type_is_an_option(monkeypatch, planned, added):
         "an option of another self-managed tool": (
             kops(SMALL),
             ask("etcd-topology", "dedicated"),
-            "kubeadm",
+            "CloudFormation",
         ),
     },
 )

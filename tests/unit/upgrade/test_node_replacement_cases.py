@@ -56,7 +56,7 @@ def test_eksctl_deletes_only_a_self_managed_group_and_only_after_its_successor_i
     assert re.findall(r"delete nodegroup .* --name (\S+)", lines[wait + 1]) == ["jobs"]
 
 
-WORKER = [(Host.EACH_WORKER, "kubectl drain"), (Host.EACH_WORKER, "terminate-instance")]
+WORKER = [(Host.EACH_WORKER, 'instances.sh "${NODE')]
 
 
 @named_cases(
@@ -65,14 +65,14 @@ WORKER = [(Host.EACH_WORKER, "kubectl drain"), (Host.EACH_WORKER, "terminate-ins
         "stacked etcd is upgraded in place": ("stacked", WORKER),
         "external etcd goes before the workers": (
             "dedicated",
-            [(Host.EACH_ETCD_INSTANCE, "terminate-instance"), *WORKER],
+            [(Host.EACH_ETCD_INSTANCE, 'instances.sh "${INSTANCE'), *WORKER],
         ),
     },
 )
 def test_a_self_managed_stack_terminates_instances_only_after_its_update(topology, steps):
     template, changes = {"Resources": {}}, KUBEADM_STACK | {"etcd.topology": topology}
     commands = list_commands(SelfManagedStackUpgrade, changes, template, template)
-    pattern = re.compile("execute_change_set|^kubectl drain|terminate-instance")
+    pattern = re.compile(r'execute_change_set|instances\.sh "\$\{\w+|terminate-instance')
     update, *found = [(where, match[0]) for where, c in commands if (match := pattern.search(c))]
     assert (update[1], found) == ("execute_change_set", steps)
 

@@ -19,7 +19,7 @@ set_admin_conf_aside() {
   ignore_admin_conf && mv admin.conf admin.conf.old
 }
 
-# run_on_first_member COMMAND STACK...: prints its output.
+# run_on_first_member COMMAND STACK...: prints all its output, which a list of invocations cuts.
 run_on_first_member() {
   local group instance id
   group=$(aws cloudformation describe-stacks "${@:2}" --output text \

@@ -12,3 +12,9 @@ _PACKAGE: Final = "advisor.formats.cloudformation.planner"
 UPDATES: Final = Library(_PACKAGE, "updates.sh", (STACKS, CAPACITY))
 STACK_ACCESS: Final = Library(_PACKAGE, "access.sh", (ACCESS,))
 KUBECONFIG: Final = Library(_PACKAGE, "kubeconfig.sh", (COMMON,))
+
+_STACK_PACKAGE: Final = "advisor.formats.cloudformation.self_managed"
+_ETCD_HEALTH: Final = Library(_STACK_PACKAGE, "scripts/etcd_health.sh")
+RUN_COMMAND: Final = Library(_STACK_PACKAGE, "scripts/run_command.sh", (COMMON,))
+_HEALTH: Final = Library(_STACK_PACKAGE, "scripts/stack_health.sh", (RUN_COMMAND, _ETCD_HEALTH))
+REPLACEMENT: Final = Library(_STACK_PACKAGE, "scripts/replacement.sh", (_HEALTH,))

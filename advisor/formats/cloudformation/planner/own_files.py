@@ -46,6 +46,8 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
     if name := _find_cluster_name(old[0]):
         variables["CLUSTER"] = name
         steps.insert(0, Step("", [look_up_stack(name, stack.options)]))
+    elif not edit.transition.before.control_plane.managed:
+        variables["CLUSTER"] = edit.transition.before.name
     elif rbac or plan.needs_cluster_name:
         query = f"StackResourceSummaries[?ResourceType=='{EKS_CLUSTER}'].PhysicalResourceId"
         lookup = stack.call(

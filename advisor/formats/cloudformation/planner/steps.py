@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, Final, NamedTuple
+from typing import Any, NamedTuple
 
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP
 from advisor.formats.aws.steps.private_api import plan_closing
@@ -12,6 +12,12 @@ from advisor.formats.aws.writing.network.vpc import creates_vpc
 from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.cloudformation.planner.access import plan_access_update
 from advisor.formats.cloudformation.planner.earlier_change_sets import associate_cidrs_first
+from advisor.formats.cloudformation.planner.outdated_instances import (
+    REPLACEMENT_NOTICE,
+    announce_encryption_change,
+    plan_replacements,
+    require_current_stack,
+)
 from advisor.formats.cloudformation.planner.template_update import (
     TemplateUpdate,
     plan_change_sets,
@@ -21,7 +27,6 @@ from advisor.formats.cloudformation.stack_update import select_resources
 from advisor.formats.exporting.cluster_steps.older_nodes import (
     replace_each_node,
     replace_older_nodes,
-    terminate_instance,
 )
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.live_counts import (
@@ -36,11 +41,8 @@ from advisor.formats.exporting.node_replacement import (
     mark_pod_addresses,
     track_pod_addresses,
 )
-from advisor.formats.steps.calls import Expansion
-from advisor.formats.steps.step import Consent, Mode, Notice, Once, Prose, Step
+from advisor.formats.steps.step import Consent, Notice, Once, Prose, Step
 from advisor.model.design import Design
-
-_INSTANCE: Final = Expansion('"${INSTANCE:?set INSTANCE to the instance ID}"')
 
 
 class StackState(NamedTuple):
@@ -91,10 +93,22 @@ def plan_steps(state: StackState, history: History) -> StackSteps:
         once = mark_pod_addresses(design)
         clean_up.append(replace_older_nodes(KEEPS_POD_ADDRESSES, stack.options, once=once))
     relaunches = track_launch_settings(state.launch_settings, history)
+    notices = list(_describe_counts(state, history.previous))
+    replacements: list[Step] = []
+    if design.control_plane.managed:
+        if relaunches:
+            replacements += _replace_instances(state)
+    else:
+        # Any update can bring a newer AMI, so the steps are there without an edit that needs them.
+        steps.insert(0, require_current_stack(stack))
+        replacements += plan_replacements(design, has_script=is_exported)
+        notices += announce_encryption_change(design, history)
+        if relaunches:
+            notices.append(Notice(Prose(REPLACEMENT_NOTICE), state.launch_settings))
     return StackSteps(
-        list(_describe_counts(state, history.previous)),
+        notices,
         steps,
-        list(_replace_instances(state)) if relaunches else [],
+        replacements,
         clean_up,
         list(describe_move_to_node_pools(design, history)),
         needs_cluster_name=any(access) or any(closing),
@@ -127,23 +141,8 @@ def _replace_instances(state: StackState) -> Iterator[Step]:
     groups = select_resources(state.update.template, AUTO_SCALING_GROUP).values()
     if all(map(replaces_own_instances, groups)):
         return
-    options = state.stack.options
-    if not state.design.control_plane.managed:
-        which = (
-            "If the launch template of an etcd or control plane instance has a new version, run "
-            "this for one instance at a time, etcd first. Continue when sudo k8s-machine "
-            "wait-until-ready succeeds on its replacement:"
-        )
-        yield Step(
-            "Replace the etcd and control plane instances",
-            [Prose(which, Consent.PERSON), terminate_instance(_INSTANCE, options)],
-            "aws autoscaling terminate-instance-in-auto-scaling-group",
-            mode=Mode.FOR_EACH,
-            variables=("INSTANCE",),
-            once=Once("members", state.launch_settings),
-        )
     which = (
         "If the launch template of a self-managed node group has a new version, run this for one "
         "of its nodes at a time. Continue when the replacement is Ready:"
     )
-    yield replace_each_node(which, options, once=Once("nodes", state.launch_settings))
+    yield replace_each_node(which, state.stack.options, once=Once("nodes", state.launch_settings))

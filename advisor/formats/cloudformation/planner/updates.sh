@@ -1,6 +1,16 @@
 # shellcheck shell=bash disable=SC2016,SC2116
 # STACK... is --stack-name, the name, and the options of every AWS CLI call.
 
+# require_current_stack LOGICAL_ID STACK...: an older export of a self-managed stack lacks it.
+require_current_stack() {
+  local found
+  found=$(is_found 'does not exist for' aws cloudformation describe-stack-resource "${@:2}" \
+    --logical-resource-id "$1") || return
+  [ "$found" = yes ] ||
+    report_failure "Stack $3 is from an older export, which keeps its CAs elsewhere. After an" \
+      'update, new instances would never start. Move its workloads to a new cluster.'
+}
+
 # count_stack_nodes LOGICAL_ID SIZE STACK...: prints SIZE for a group that the stack lacks.
 count_stack_nodes() {
   local id

@@ -1,8 +1,10 @@
 """Export a self-managed kubeadm cluster as one CloudFormation stack.
 
-Like the Heptio Quick Start, it is meant for learning. It has a network, a load balancer, workers
-and one ASG per control plane node and external etcd member. User data runs kubeadm,
-and the nodes share the CAs and join tokens through SSM Parameter Store.
+It has a network, a load balancer, workers and one ASG per control plane node and external etcd
+member. User data runs kubeadm, and the nodes share the CAs and join tokens through SSM Parameter
+Store.
+
+Start with ``stack``.
 """
 
 from __future__ import annotations
@@ -23,8 +25,7 @@ from advisor.formats.cloudformation.self_managed.instructions import (
     describe_deployment,
     list_delete_steps,
 )
-from advisor.formats.cloudformation.self_managed.resource_selection import has_etcd_backups
-from advisor.formats.cloudformation.self_managed.restore_script import render_restore_script
+from advisor.formats.cloudformation.self_managed.operator_scripts import render_operator_scripts
 from advisor.formats.cloudformation.self_managed.stack import build_stack
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.exporting.bundle_model.routing import Routing
@@ -73,10 +74,8 @@ def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> 
         exporter=export,
         routing=routing,
     )
-    if not has_etcd_backups(design):
-        return whole
     return replace(
-        whole, render_deployment=lambda: (*whole.deployment_files, render_restore_script(design))
+        whole, render_deployment=lambda: (*whole.deployment_files, *render_operator_scripts(design))
     )
 
 

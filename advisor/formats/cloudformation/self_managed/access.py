@@ -184,7 +184,9 @@ def _build_external_ingress_rules(draft: KubeadmDraft) -> dict[str, Value]:
             else rule
         )
     if uses_ssh_key(design):
-        kinds = [CONTROL_PLANE, WORKER, *([] if has_stacked_etcd(design) else [ETCD])]
+        kinds = [CONTROL_PLANE, WORKER]
+        if not has_stacked_etcd(design):
+            kinds.append(ETCD)
         for kind in kinds:
             for number, cidr in enumerate(dict.fromkeys(design.security.ssh_cidrs), 1):
                 found[f"{kind}SshFromRange{number}"] = _build_cidr_ingress_rule(
@@ -206,7 +208,9 @@ def list_api_cidrs(design: Design) -> tuple[str, ...]:
     outside = endpoint.public_cidrs if endpoint.public else ()
     if has_public_api_load_balancer(design):
         return tuple(dict.fromkeys(outside or inside))
-    return tuple(dict.fromkeys((*inside, *(outside if has_public_api_address(design) else ()))))
+    if has_public_api_address(design):
+        return tuple(dict.fromkeys((*inside, *outside)))
+    return tuple(dict.fromkeys(inside))
 
 
 def _build_cidr_ingress_rule(kind: str, cidr: str, port: int, about: str) -> dict[str, Any]:

@@ -143,6 +143,8 @@ def _assess_api_endpoint(draft: KubeadmDraft) -> CoverageTable:
     design = draft.design
     with_one = has_api_load_balancer(design)
     record = expressed("AWS::Route53::RecordSet")
+    manual_record = not_expressible("the API has no load balancer; create its DNS record manually")
+    without_zone = INFORMS if with_one else manual_record
     return {
         "control_plane.api_load_balancer": only_when(
             lambda kind: kind == ApiLoadBalancer.CLB,
@@ -158,11 +160,7 @@ def _assess_api_endpoint(draft: KubeadmDraft) -> CoverageTable:
         "control_plane.api_cross_zone": expressed(f"{_BALANCER}.LoadBalancerAttributes")
         if with_one
         else INFORMS,
-        "control_plane.dns": record
-        if has_dns_zone(design)
-        else INFORMS
-        if with_one
-        else not_expressible("the API has no load balancer; create its DNS record manually"),
+        "control_plane.dns": record if has_dns_zone(design) else without_zone,
         "control_plane.dns_zone": only_when(lambda zone: zone and has_dns_zone(design), record),
         "control_plane.endpoint.public": expressed(_RULE)
         if has_public_api_load_balancer(design) or (not with_one and not has_private_nodes(design))
@@ -388,6 +386,7 @@ def build_coverage_table(draft: KubeadmDraft) -> CoverageTable:
         **_assess_network(draft),
         **build_node_coverage(draft),
         **_assess_logging_and_ssh(draft),
+        "upgrades.nodes": INFORMS,  # replace-instances.sh replaces them, whatever the design says
     }
 
 

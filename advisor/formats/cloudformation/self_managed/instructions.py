@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from advisor.decisions.conditions import describe_stack
 from advisor.formats.aws.writing.network.api_access import describe_disconnection
 from advisor.formats.aws.writing.network.vpc import list_created_endpoints
 from advisor.formats.aws.writing.stacks.template import (
@@ -21,6 +22,7 @@ from advisor.formats.cloudformation.deployment_text import (
     list_deploy_placeholders,
 )
 from advisor.formats.cloudformation.self_managed.access import GRANTED_ADDONS
+from advisor.formats.cloudformation.self_managed.operator_scripts import RESTORE_SCRIPT
 from advisor.formats.cloudformation.self_managed.resource_selection import (
     CONTROL_PLANE,
     WORKER,
@@ -30,7 +32,6 @@ from advisor.formats.cloudformation.self_managed.resource_selection import (
     has_etcd_backups,
     uses_ssh_key,
 )
-from advisor.formats.cloudformation.self_managed.restore_script import RESTORE_SCRIPT
 from advisor.formats.cloudformation.tags import ALARM_TOPIC, MEMBER_TAG
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import (
@@ -98,9 +99,10 @@ def _list_operating_notes(draft: KubeadmDraft) -> Iterator[str]:
 
 
 def _describe_alarms_and_renewal(design: Design) -> Iterator[str]:
-    backups = "etcd backups stop or " if has_etcd_backups(design) else ""
+    backups = "its backups stop, " if has_etcd_backups(design) else ""
     yield (
-        f"CloudWatch alarms fire if {backups}a certificate is about to expire. To be notified, "
+        "CloudWatch alarms fire if an etcd member is unhealthy, etcd has no leader, its database "
+        f"nears the quota, {backups}or a certificate is about to expire. To be notified, "
         f"subscribe to the SNS topic in the stack output {ALARM_TOPIC}."
     )
     yield (
@@ -113,8 +115,8 @@ def _describe_alarms_and_renewal(design: Design) -> Iterator[str]:
 def _describe_recovery(design: Design) -> Iterator[str]:
     yield (
         "Failed control plane and etcd instances are replaced automatically, even all at once, and "
-        "reattach their IP addresses and volumes. After changing a launch template, terminate "
-        "these instances one at a time, and wait for each replacement to become healthy."
+        "reattach their IP addresses and volumes. An instance that runs is never terminated "
+        "because its etcd is unhealthy."
     )
     yield (
         f"If an etcd volume is lost, create an empty one in the same AZ, with the tags "
@@ -157,7 +159,7 @@ def build_header(
     draft: KubeadmDraft, deployment: Deployment, template: CloudFormationTemplate, *, inline: bool
 ) -> Instructions:
     """Build the header lines: the title, the steps in order and operating notes."""
-    purpose, *validation = _describe_purpose_and_validation()
+    purpose = describe_stack(draft.design)
     own = TargetInstructions(
         title=[*build_title(draft, f"Cluster {draft.design.name} (kubeadm)"), "", purpose],
         create=list(_describe_creation()),
@@ -171,7 +173,7 @@ def build_header(
             ),
         ],
         ami_updates=[AmiUpdate.SELF_MANAGED_STACK, *list_custom_updates(draft.design)],
-        notes=[*_list_operating_notes(draft), *validation],
+        notes=[*_list_operating_notes(draft), *_describe_validation()],
         placeholders=list_deploy_placeholders(template),
         needs=list(describe_needed_variables(draft, template, inline=inline)),
         tool=Tool.CLOUDFORMATION,
@@ -184,12 +186,8 @@ def build_title(draft: KubeadmDraft, what: str) -> list[str]:
     return export_header.build_title_lines(draft.design, f"{what} for CloudFormation")
 
 
-def _describe_purpose_and_validation() -> list[str]:
+def _describe_validation() -> list[str]:
     return [
-        (
-            "This template is for learning and experiments: it shows every component of a "
-            "self-managed cluster. For production, use kops, which is a maintained equivalent."
-        ),
         (
             "Checked offline: resource types and properties match the CloudFormation schemas, "
             "and the kubeadm files match v1beta4. Names, AZs, CIDRs and sizes match the design."

@@ -64,6 +64,7 @@ from advisor.formats.kubeadm.cluster import (
     build_kube_proxy_configuration,
 )
 from advisor.formats.kubeadm.draft import KubeadmDraft, list_control_plane_nodes, list_etcd_nodes
+from advisor.formats.steps.step import compute_digest
 from advisor.model.design import Design
 from advisor.model.documents.document import emit_yaml
 from advisor.model.sections.infrastructure import NodePool, Volume
@@ -75,13 +76,15 @@ MAX_USER_DATA_BYTES: Final = 16_384
 FOLDER: Final = "/etc/k8s-machine"
 """The directory in which an instance stores its bootstrap files."""
 
+_ETCD_SCRIPTS: Final = ("etcd_data", "etcd_health", "etcd_maintenance")
 _SCRIPTS_BY_ROLE: Final = {
-    CONTROL_PLANE: ("common", "member", "certificates", "etcd_data", "control"),
-    ETCD: ("common", "member", "certificates", "etcd_data", "etcd"),
+    CONTROL_PLANE: ("common", "member", "certificates", *_ETCD_SCRIPTS, "control"),
+    ETCD: ("common", "member", "certificates", *_ETCD_SCRIPTS, "etcd"),
     WORKER: ("common", "worker"),
 }
 """The parts of ``node.sh`` for each kind of instance, in execution order."""
 _BOOT_SCRIPT: Final = "boot"
+_FILES_TAG: Final = "k8s-advisor/files"
 _SCRIPTS: Final = "Scripts"
 _TEXT: Final = "Text"
 _REFERENCES_BYTES: Final = 1024
@@ -91,7 +94,7 @@ _HOST: Final = "${API_HOST}"
 _ADDRESS: Final = "${ADDRESS}"
 _NODE: Final = "${NODE_NAME}"
 _MEMBER: Final = "${MEMBER}"
-_COMMENT: Final = re.compile(r"\s*#(?! shellcheck )")
+_COMMENT: Final = re.compile(r"\s*#(?! shellcheck (disable|source))")
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,6 +104,9 @@ class BootstrapData:
     user_data: Value
     files: Mapping[str, Value]
     """Contents by file name. Stored in the resource's metadata, because user data is too small."""
+    digest: str
+    """Identifies the files. Metadata alone gives a launch template no new version, and so would
+    not mark the running instances as outdated."""
 
 
 def build_control_plane_bootstrap(draft: KubeadmDraft, template: str) -> BootstrapData:
@@ -121,9 +127,9 @@ def build_control_plane_bootstrap(draft: KubeadmDraft, template: str) -> Bootstr
         files["join.template"] = [joining]
     else:
         # kubeadm signs the client certificate with the etcd CA only for a local etcd.
-        files["etcd-client.template"] = etcd.build_etcd_member_documents(
-            draft, _NODE, _ADDRESS, _ADDRESS
-        )
+        init, cluster = etcd.build_etcd_member_documents(draft, _NODE, _ADDRESS, _ADDRESS)
+        del cluster["etcd"]["local"]["extraArgs"]  # an edit of them would outdate these nodes
+        files["etcd-client.template"] = [init, cluster]
     if design.security.audit_log:
         files["audit-policy.yaml"] = [security.build_audit_policy()]
     if design.security.secrets_encryption:
@@ -216,7 +222,8 @@ def _build_bootstrap_data(
         name: reject_dynamic_reference(content) for name, content in files.items()
     }
     fetched["node.sh"] = join("", [_reference_script(name) for name in _SCRIPTS_BY_ROLE[kind]])
-    return BootstrapData(user_data, fetched)
+    digest = compute_digest([files, *map(_load_script, _SCRIPTS_BY_ROLE[kind])])
+    return BootstrapData(user_data, fetched, digest)
 
 
 def _build_shell_variables(draft: KubeadmDraft) -> dict[str, str]:
@@ -298,6 +305,8 @@ def build_worker_launch_template(
 
 
 def _build_launch_template(data: dict[str, Any], start: BootstrapData) -> dict[str, Any]:
+    (root_volume,) = data["TagSpecifications"]
+    root_volume["Tags"] += to_tag_list({_FILES_TAG: start.digest})
     stated = drop_unset_properties({**data, "UserData": start.user_data})
     made = build_cfn_resource("AWS::EC2::LaunchTemplate", {"LaunchTemplateData": stated})
     return {"Type": made.pop("Type"), "Metadata": {"Files": dict(start.files)}, **made}

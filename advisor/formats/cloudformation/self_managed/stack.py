@@ -189,8 +189,11 @@ def build_stack(draft: KubeadmDraft) -> CloudFormationTemplate:
     }
     counts: dict[str, Value] = {}
     resources |= build_worker_resources(draft, net, set(resources), counts)
-    kinds = [CONTROL_PLANE, *([] if has_stacked_etcd(draft.design) else [ETCD])]
-    kinds += [WORKER] if list_exported_node_groups(draft.design) else []
+    kinds = [CONTROL_PLANE]
+    if not has_stacked_etcd(draft.design):
+        kinds.append(ETCD)
+    if list_exported_node_groups(draft.design):
+        kinds.append(WORKER)
     return CloudFormationTemplate(
         description=f"Kubernetes cluster {draft.design.name}, formed by kubeadm",
         parameters={

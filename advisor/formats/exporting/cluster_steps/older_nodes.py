@@ -16,21 +16,15 @@ DRAIN_OPTIONS: Final = ("--ignore-daemonsets", "--delete-emptydir-data")
 _KUBECTL: Final = call_program("kubectl")
 
 
-def terminate_instance(instance: Word, options: Sequence[Word]) -> Call:
-    """Return the call after which an Auto Scaling group replaces ``instance``."""
-    command = call_program("aws", "autoscaling", "terminate-instance-in-auto-scaling-group")
-    return command.extend(
-        "--no-should-decrement-desired-capacity", "--instance-id", instance, *options
-    )
-
-
-def replace_node(options: Sequence[Word], kubectl: Call = _KUBECTL) -> tuple[Call, Call, Call]:
+def _build_replacement_calls(options: Sequence[Word], kubectl: Call) -> tuple[Call, Call, Call]:
     """Return the calls that look up the node ``$NODE``, drain it and replace its instance."""
     lookup = kubectl.extend("get", "node", NODE, "--output", "jsonpath={.spec.providerID}")
+    terminate = call_program("aws", "autoscaling", "terminate-instance-in-auto-scaling-group")
+    instance = ("--instance-id", Expansion('"${provider##*/}"'))
     return (
         Call(lookup.words, lookup.library, into="provider"),
         kubectl.extend("drain", expand_variable("NODE"), *DRAIN_OPTIONS),
-        terminate_instance(Expansion('"${provider##*/}"'), options),
+        terminate.extend("--no-should-decrement-desired-capacity", *instance, *options),
     )
 
 
@@ -44,7 +38,7 @@ def replace_each_node(
     """Return the step that replaces the nodes which the user names, one at a time."""
     return Step(
         "Drain and replace the older nodes",
-        [Prose(introduction, Consent.PERSON), *replace_node(options, kubectl)],
+        [Prose(introduction, Consent.PERSON), *_build_replacement_calls(options, kubectl)],
         'kubectl drain "$NODE"',
         mode=Mode.FOR_EACH,
         variables=("NODE",),

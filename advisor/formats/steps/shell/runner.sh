@@ -41,6 +41,17 @@ offer_step() {
   done
 }
 
+# offer_or_defer_step review|person: a pipeline that runs change.sh has nobody to answer.
+offer_or_defer_step() {
+  if [ -z "${AS_CHANGE_SCRIPT:-}" ] || [ -n "$YES" ] || [ -t 0 ]; then
+    offer_step "$1"
+    return
+  fi
+  say 'Skipped, because it needs your answer. Run ./apply.sh in a terminal.'
+  SKIPPED=yes HAS_SKIPPED=yes
+  return 1
+}
+
 is_confirmed() {
   read_answer 'Is it complete? [yes/no, or Enter to check again]'
   [ "$REPLY" = yes ]

@@ -10,8 +10,7 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple
 from textual.app import App
 
 from advisor import presets
-from advisor.actions.export.tool_choice import LEARNING_STACK_WARNING
-from advisor.decisions.conditions import is_self_managed_stack
+from advisor.decisions.conditions import describe_stack, is_self_managed_stack
 from advisor.decisions.decision import Value
 from advisor.decisions.offers import get_answer
 from advisor.errors import AdvisorError
@@ -71,10 +70,11 @@ async def choose_designs(
     notes = {subject: "as last saved", original: "the original"}
     saved = sorted(opening.store.names(), key=lambda name: name != original)
     listed = [
-        *(PickerItem(name, name, notes.get(name, "saved")) for name in saved if name != saved_name),
-        *(_list_variants(work, subject) if work else ()),
-        *(PickerItem(name, name, presets.summary(name)[0]) for name in presets.names()),
+        PickerItem(name, name, notes.get(name, "saved")) for name in saved if name != saved_name
     ]
+    if work:
+        listed += _list_variants(work, subject)
+    listed += [PickerItem(name, name, presets.summary(name)[0]) for name in presets.names()]
     items = [item for item in listed if not _is_unchanged_open_design(item, work)]
     chosen = await app.push_screen_wait(Picker(title, items, several=True, least=least))
     if chosen is None:
@@ -157,7 +157,7 @@ def _build_variant(variant: _Variant, subject: str, session: Session) -> Compare
         warnings.append(f"The variant {variant.label} needs {row.needs}.")
     if is_self_managed_stack(design) and not is_self_managed_stack(session.design):
         warnings.append(
-            f"The variant {variant.label} uses CloudFormation. {LEARNING_STACK_WARNING}"
+            f"The variant {variant.label} uses CloudFormation. {describe_stack(design)}"
         )
     simulate_scenarios(evaluation)
     return ComparedDesign(name, evaluation, warnings=tuple(warnings))

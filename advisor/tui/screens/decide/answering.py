@@ -10,9 +10,6 @@ from typing import TYPE_CHECKING, Any
 from advisor import decisions
 from advisor.decisions.registry import are_values_equal
 from advisor.errors import AdvisorError
-from advisor.model.vocabulary import Tool
-from advisor.recommend.answers.applying import get_question
-from advisor.tui.decision.consequences import needs_tool_for_external_etcd
 from advisor.tui.questions.answers import (
     describe_rejection,
     get_value_after_choice,
@@ -41,7 +38,9 @@ class AnswerController:
     def find_shown_row(self, question: WizardQuestion, value: Any) -> OptionRow | None:
         """Return the preview of ``value``, if it has arrived and belongs to the current design."""
         pane = self._pane
-        for position, choice in enumerate(question.choices if question == pane.current else ()):
+        if question != pane.current:
+            return None
+        for position, choice in enumerate(question.choices):
             row = pane.state.previews.rows.get(position)
             is_listed = are_values_equal(get_value_after_choice(question, choice), value)
             if is_listed and row and row.baseline is self._work.session.evaluation:
@@ -67,25 +66,22 @@ class AnswerController:
         row: OptionRow | None,
         apply: Callable[[], Awaitable[object]],
     ) -> bool:
-        """Call ``apply``, after asking if the answer in ``row`` needs a choice of tool."""
+        """Call ``apply``, after asking if the answer in ``row`` leaves the given tool."""
         if row is None or question.key == "tool" or not self._must_ask_for_tool(row):
             await apply()
             return True
-        from advisor.tui.screens.decide.tool_switch import ask_for_tool  # not for the first paint
+        from advisor.tui.screens.decide.tool_switch import (
+            confirm_tool_switch,  # not for the first paint
+        )
 
-        tool = await ask_for_tool(self._pane.app, row, question.title)
-        if tool is None:
+        if not await confirm_tool_switch(self._pane.app, row, question.title):
             self._pane.move_to_answer()
             return False
         await apply()
-        if tool is Tool.KUBEADM and needs_tool_for_external_etcd(row):
-            await self._work.answer(get_question("tool"), tool.value)
         return True
 
     def _must_ask_for_tool(self, row: OptionRow) -> bool:
-        if row.design is None:
-            return False
-        return self._work.leaves_given_tool(row.design) or needs_tool_for_external_etcd(row)
+        return row.design is not None and self._work.leaves_given_tool(row.design)
 
     async def select(self, question: WizardQuestion, value: Any) -> bool:
         """Apply ``value`` as the answer to ``question``."""

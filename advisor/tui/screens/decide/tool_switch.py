@@ -1,54 +1,42 @@
-"""Asks before a design leaves the tool that the user gave, and which tool builds external etcd."""
+"""Asks before a design leaves the tool that the user gave."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.actions.export.tool_choice import (
-    LEARNING_STACK_WARNING,
-    STACK_INSTEAD_OF_KUBEADM,
     TOOL_QUESTION,
     assess_target,
-    describe_merit,
     describe_target,
 )
-from advisor.decisions.conditions import is_self_managed_stack
+from advisor.decisions.conditions import describe_stack, is_self_managed_stack
 from advisor.decisions.offers import name_tool
 from advisor.errors import AdvisorError
 from advisor.model.vocabulary import Tool
-from advisor.tui.decision.consequences import needs_tool_for_external_etcd
 from advisor.tui.questions.answers import describe_rejection
 from advisor.tui.screens.dialogs import Ask, DialogChoice
 
 if TYPE_CHECKING:
     from textual.app import App
 
-    from advisor.model.design import Design
     from advisor.recommend import OptionRow
     from advisor.tui.editing.open_design import OpenDesign
 
 _SWITCH: Final = "switch"
 
 
-async def ask_for_tool(app: App[Any], row: OptionRow, title: str) -> Tool | None:
-    """Return the tool that the user takes for the answer in ``row``; None to keep the design."""
+async def confirm_tool_switch(app: App[Any], row: OptionRow, title: str) -> bool:
+    """Return whether the user takes the tool that the answer in ``row`` needs."""
     assert row.design is not None, "an answer that is not possible switches nothing"
     own, other = (name_tool(each.provisioner.tool) for each in (row.baseline.design, row.design))
-    prompt = f"Switch to {other}?"
-    text = f"{own} does not support this answer ({title}: {row.option.label})."
+    text = f"{own} does not support this answer ({title}: {row.option.label}). {other} does."
+    if is_self_managed_stack(row.design):
+        text += f" {describe_stack(row.design)}"
     choices = [
         DialogChoice("stay", "k", f"Stay with {own}"),
         DialogChoice(_SWITCH, "s", f"Switch to {other}"),
     ]
-    if needs_tool_for_external_etcd(row):
-        prompt = "Switch to another tool?"
-        text += f" {describe_merit(Tool.KUBEADM, row.design)} {STACK_INSTEAD_OF_KUBEADM}"
-        choices.insert(1, DialogChoice(Tool.KUBEADM, "a", "Switch to kubeadm"))
-    else:
-        text += f" {other} does.{_warn_of_learning_stack(row.design)}"
-    tools = {_SWITCH: row.design.provisioner.tool, Tool.KUBEADM.value: Tool.KUBEADM}
-    choice = await app.push_screen_wait(Ask(prompt, text, choices))
-    return tools.get(choice or "")
+    return await app.push_screen_wait(Ask(f"Switch to {other}?", text, choices)) == _SWITCH
 
 
 async def settle_export_tool(app: App[Any], work: OpenDesign, wanted: Tool) -> None:
@@ -67,9 +55,3 @@ async def settle_export_tool(app: App[Any], work: OpenDesign, wanted: Tool) -> N
             await work.answer(TOOL_QUESTION, wanted.value)
         except AdvisorError as problem:  # a switch of the control plane is derived only now
             app.notify(describe_rejection(problem), severity="warning", markup=False)
-
-
-def _warn_of_learning_stack(design: Design) -> str:
-    if not is_self_managed_stack(design):
-        return ""
-    return f" {LEARNING_STACK_WARNING}"

@@ -28,7 +28,7 @@ def iter_checklist_rows(
         label = Content.assemble(("▲ ", WARNING), title)
         yield rows.build_text_row(title, label, notes[0], notes)
     if ready and ready.export.design and is_self_managed_stack(ready.export.design):
-        yield rows.build_learning_stack_row()
+        yield rows.build_stack_row(ready.export.design)
     for placeholder in review.placeholders:
         row = rows.build_placeholder_row(placeholder)
         if placeholder.path == SUBNETS:

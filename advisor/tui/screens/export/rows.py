@@ -9,16 +9,16 @@ from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
-from advisor.actions.export.tool_choice import LEARNING_STACK_WARNING
 from advisor.actions.problems import Problem, ProblemKind
+from advisor.decisions.conditions import describe_stack
 from advisor.decisions.wording.field_titles import name_field
 from advisor.formats.coverage import Coverage
 from advisor.formats.exporting.folder import list_approximations, list_manual_steps
 from advisor.recommend.recommender import list_architecture_questions
-from advisor.report.layout.text import format_count, join_words
 from advisor.report.problems import name_problem
 from advisor.report.wording.scenarios import describe_unprotected
 from advisor.rules import Severity
+from advisor.text import format_count, format_whole_dollars, join_words
 from advisor.tui.decision.consequences import gives_up_external_etcd, list_consequences
 from advisor.tui.problems.rule_text import render_rule_text
 from advisor.tui.rendering.problem_marks import render_problem_counts
@@ -43,6 +43,7 @@ if TYPE_CHECKING:
     from advisor.actions.export.tool_choice import ToolOption, ToolRecommendation
     from advisor.evaluate import Evaluation
     from advisor.formats.writing import Export, ExportFile
+    from advisor.model.design import Design
     from advisor.recommend import OptionRow
     from advisor.tui.editing.placeholders import Placeholder
 
@@ -106,10 +107,13 @@ def _describe_dependent_changes(row: OptionRow) -> str:
 def build_tool_row(tool: ToolOption, advice: ToolRecommendation | None, *, chosen: bool) -> PageRow:
     """Build the row of an export target, with its effect or with what stops it."""
     is_starred = advice is not None and advice.target == tool.target
-    style = f"bold {SUCCESS}" if is_starred else FAINT if tool.obstacle and not chosen else ""
+    if is_starred:
+        name, style = f"{tool.option.label} {RECOMMENDED}", f"bold {SUCCESS}"
+    else:
+        name, style = tool.option.label, FAINT if tool.obstacle and not chosen else ""
     label = Content.assemble(
         (f"{CHOSEN if chosen else OPEN} ", "bold $text-primary" if chosen else FAINT),
-        (tool.option.label + f" {RECOMMENDED}" * is_starred, style),
+        (name, style),
     )
     row = None if chosen or tool.row is None or tool.row.evaluation is None else tool.row
     if tool.obstacle:
@@ -118,7 +122,7 @@ def build_tool_row(tool: ToolOption, advice: ToolRecommendation | None, *, chose
     else:
         counts = render_finding_counts(row.new_problems if row else ())
         change = (row.change_text or "same cost") if row else ""
-        value = Content.assemble(counts, " " * bool(counts), (change, MUTED))
+        value = Content.assemble(counts, " " if counts else "", (change, MUTED))
         lead = (
             render_star(advice.reason)
             if advice and is_starred
@@ -142,11 +146,15 @@ def build_addon_row(
     lines: list[Content | str] = []
     figure = ""
     if price is not None:
-        usd = f"${price.usd:,.0f}" if price.usd >= 1 else "<$1" if price.usd > 0 else ""
-        figure = usd + "+" * bool(price.unpriced) if usd else "usage" * bool(price.unpriced)
+        usd = ""
+        if price.usd > 0:
+            usd = format_whole_dollars(price.usd) if price.usd >= 1 else "<$1"
+        figure = usd
         cost = f"This add-on costs {usd}/month." if usd else "This add-on adds no estimated cost."
-        unpriced = f" Not priced: {', '.join(price.unpriced)}." * bool(price.unpriced)
-        lines.append(cost + unpriced)
+        if price.unpriced:
+            figure = f"{usd}+" if usd else "usage"
+            cost += f" Not priced: {', '.join(price.unpriced)}."
+        lines.append(cost)
     if consequences := list_consequences(effect, with_unpriced=False) if effect else []:
         lead = Content("Without it:" if addon.is_installed else "With it:")
         lines.append(Content("  ").join([lead, *consequences]))
@@ -196,12 +204,12 @@ def build_text_row(row_id: str, label: Content, about: str, items: Sequence[str]
     return PageRow(row_id, label, title=label.plain[2:], about=Content(about), source=source)
 
 
-def build_learning_stack_row() -> PageRow:
+def build_stack_row(design: Design) -> PageRow:
     """Build the warning for a self-managed control plane that CloudFormation creates."""
-    title = "Not meant for production"
+    title = "Never booted on AWS"
     symbol, style = SEVERITY_SYMBOLS[Severity.ADVICE]  # as in Problems
     label = Content.assemble((f"{symbol} ", style), title)
-    return PageRow("learning-stack", label, title=title, about=Content(LEARNING_STACK_WARNING))
+    return PageRow("stack-gaps", label, title=title, about=Content(describe_stack(design)))
 
 
 def iter_note_rows(export: Export) -> Iterator[PageRow]:

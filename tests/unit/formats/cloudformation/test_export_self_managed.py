@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import operator
 import os
 import subprocess
 from functools import cache
@@ -11,9 +12,9 @@ from typing import Any
 import pytest
 import yaml
 
-from advisor import __version__, plan
+from advisor import __version__
 from advisor.catalog.snapshot import bundled
-from advisor.cost.excluded_charges import list_excluded_charges
+from advisor.decisions.conditions import STACK_GAPS
 from advisor.errors import ExportError
 from advisor.formats.cloudformation import self_managed
 from advisor.formats.exporting.comments import strip_comments
@@ -88,9 +89,14 @@ def test_commands_ask_the_stack_for_its_vpc() -> None:
     assert "look_up VPC_ID stack_output ha-kops VpcId" in read_install_script(exported("ha-kops"))
 
 
-def test_the_header_says_what_to_take_instead() -> None:
-    header = " ".join(exported("2016-true-ha").header)
-    assert "use kops, which is a maintained equivalent" in header
+@pytest.mark.parametrize(
+    ("name", "advice"), [("2016-true-ha", "is the recommended way"), ("ha-kops", "prefer kops")]
+)
+def test_the_header_recommends_the_stack_only_for_external_etcd(name: str, advice: str) -> None:
+    header = " ".join(exported(name).header)
+    assert advice in header
+    assert STACK_GAPS in header
+    assert "an etcd member is unhealthy" in header
 
 
 @pytest.mark.parametrize(
@@ -343,23 +349,30 @@ def test_backup_alarm_waits_two_intervals_within_the_cloudwatch_limits(minutes: 
         assert alarm["TreatMissingData"] == "ignore"
 
 
+@pytest.mark.parametrize(
+    ("name", "quiet", "firing"),
+    [("EtcdMemberAlarm", 0, 1), ("EtcdLeaderAlarm", 1, 0), ("EtcdQuotaAlarm", 79, 80)],
+)
+def test_an_etcd_alarm_needs_data_and_only_notifies(name: str, quiet: int, firing: int) -> None:
+    tree = preset("ha-kops")
+    alarm = of(tree, "CloudWatch::Alarm")[name]
+    operators = {"LessThanThreshold": operator.lt, "GreaterThanOrEqualToThreshold": operator.ge}
+    compare, threshold = operators[alarm["ComparisonOperator"]], alarm["Threshold"]
+    assert (compare(quiet, threshold), compare(firing, threshold)) == (False, True)
+    assert (alarm["Statistic"], alarm["TreatMissingData"]) == ("Maximum", "missing")
+    assert alarm["AlarmActions"] == [{"Ref": "AlarmTopic"}]
+    # When every member is gone, none reports that there is no leader.
+    assert ("InsufficientDataActions" in alarm) == (name == "EtcdLeaderAlarm")
+    groups = of(tree, "AutoScaling::AutoScalingGroup").values()
+    assert {group.get("HealthCheckType", "EC2") for group in groups} == {"EC2"}
+
+
 def test_without_backups_there_is_no_backup_alarm_and_no_restore_script() -> None:
     changes = {"etcd.backup.enabled": False}
-    assert list(of(stack("dev", changes), "CloudWatch::Alarm")) == ["CertificateAlarm"]
+    assert "BackupAlarm" not in of(stack("dev", changes), "CloudWatch::Alarm")
     export = exported("dev", changes)
     assert "restore-etcd.sh" not in [file.name for file in export.deployment_files]
     assert "restore-etcd.sh" not in " ".join(export.header)
-
-
-def test_the_estimate_names_the_alarms_as_not_priced() -> None:
-    design = designed("dev", {"provisioner.tool": "cloudformation", "provisioner.version": None})
-    charges = list_excluded_charges(
-        design,
-        plan.build(design, CATALOG).resources,
-        CATALOG.region(design.placement.region),
-        CATALOG,
-    )
-    assert any("CloudWatch alarms" in charge.what for charge in charges)
 
 
 def test_the_log_group_keeps_what_is_asked() -> None:

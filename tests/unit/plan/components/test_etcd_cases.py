@@ -114,7 +114,7 @@ def test_another_target_does_turn_off_the_backups_of_a_kops_design(target):
         "kops": ("kops", {}, "etcd-database-size", "etcd-manager never defragments"),
         "kubeadm": ("kubeadm", {}, "etcd-database-size", "kubeadm never defragments"),
         "Cluster API": ("capa", CAPA, "etcd-database-size", "Cluster API never defragments"),
-        "stack": ("cloudformation", KUBEADM_STACK, "etcd-database-size", "stack never defrag"),
+        "stack": ("cloudformation", KUBEADM_STACK, "etcd-database-size", "stack defragments"),
         "EKS": ("cloudformation", EKS, "control-plane-tier", "AWS compacts and defragments"),
         "EKS with Cluster API": ("capa", EKS, "control-plane-tier", "AWS compacts and defragments"),
     },

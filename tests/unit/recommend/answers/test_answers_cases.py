@@ -8,16 +8,16 @@ from advisor.errors import DesignError, NotFoundError
 from advisor.model import paths
 from advisor.model.derived_fields import record_estimates
 from advisor.model.queries.zone_goals import CAPACITY_FIELD
-from advisor.recommend.answers import applying as answers
+from advisor.recommend.answers import applying
 from advisor.recommend.answers.applying import (
     AnswerApplier,
     AnswerContext,
+    Withdrawal,
     get_question,
     label_answer,
     record_answer,
 )
 from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
-from advisor.recommend.restore import Withdrawal
 from tests.support.tables import KUBEADM_STACK, named_cases, workers
 from tests.unit.recommend.records import (
     CATALOG,
@@ -52,7 +52,7 @@ def _count_nodes(monkeypatch):
         is_kept = "workers" in keep or decision.id == "pool-max"
         return after if is_kept else paths.replace(after, {MAXIMUM: after.workload.pods})
 
-    monkeypatch.setattr(answers, "adjust_node_counts", adjust)
+    monkeypatch.setattr(applying, "adjust_node_counts", adjust)
 
 
 def apply(design, answer, run=None, *, resize=True, findings=lambda design: ()):
@@ -195,7 +195,7 @@ WITH_EXTERNAL_ETCD = kops(KUBEADM_STACK, {TOOL: "kubeadm", "etcd.topology": "ded
             "cloudformation",
             True,
         ),
-        "external etcd": (kops(), EXTERNAL_ETCD, None, "kubeadm", False),
+        "external etcd": (kops(), EXTERNAL_ETCD, None, "cloudformation", False),
         "external etcd in the wizard": (kops(), EXTERNAL_ETCD, TOOL_LAST, "cloudformation", False),
         "external etcd after CloudFormation": (
             eks(),

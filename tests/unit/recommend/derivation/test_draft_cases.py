@@ -11,9 +11,8 @@ from advisor.recommend.answers.patches import apply_patch, build_patch
 from advisor.recommend.answers.provisioners import choose_provisioner
 from advisor.recommend.derivation import draft as draft_module
 from advisor.recommend.derivation.automatic_fixes import fix_new_problems
-from advisor.recommend.derivation.draft import DraftBuilder, Overrides
+from advisor.recommend.derivation.draft import DraftBuilder, Overrides, RuledOut, name_obstacle
 from advisor.recommend.derivation.starting_design import build_starting_design
-from advisor.recommend.obstacles import RuledOut, name_obstacle
 from advisor.recommend.stages import Choice
 from tests.support.tables import PUBLIC_NODES, A, B, named_cases, workers
 from tests.unit.recommend.records import (

@@ -11,7 +11,7 @@ from advisor.recommend.concessions import MOST_SPOT, SOME_SPOT
 from advisor.recommend.derivation_result import Derivation
 from advisor.recommend.edits import edit as edit_module
 from advisor.recommend.needs import DesignRequirements
-from advisor.recommend.proposals import proposing as proposals
+from advisor.recommend.proposals import proposing
 from advisor.recommend.proposals.alternatives import Alternatives
 from advisor.recommend.proposals.budget_offers import Offer, Wish
 from advisor.recommend.proposals.proposing import Compromise, Proposals, propose
@@ -291,11 +291,11 @@ def run(monkeypatch):
             return SimpleNamespace(given=given, recommended=best, **stated | others)
 
         covered = SimpleNamespace(require_derivation=lambda: result(950))
-        monkeypatch.setattr(proposals, "edit", lambda *_: covered)
-        monkeypatch.setattr(proposals, "Alternatives", build)
-        monkeypatch.setattr(proposals, "iter_offers_for_same_pods", lambda *_: offers)
-        monkeypatch.setattr(proposals, "find_size_offer", lambda *_: None)
-        monkeypatch.setattr(proposals, "confirm_scheduling", lambda *_, is_full: is_full)
+        monkeypatch.setattr(proposing, "edit", lambda *_: covered)
+        monkeypatch.setattr(proposing, "Alternatives", build)
+        monkeypatch.setattr(proposing, "iter_offers_for_same_pods", lambda *_: offers)
+        monkeypatch.setattr(proposing, "find_size_offer", lambda *_: None)
+        monkeypatch.setattr(proposing, "confirm_scheduling", lambda *_, is_full: is_full)
         return propose(needs, get_derivation_context(), **options or {})
 
     return start

@@ -75,11 +75,8 @@ def test_type_of_control_plane_for_a_given_tool(changes, values):
     "design, tool",
     {
         "stacked etcd": (kops({TOOL: "kubeadm"}), "kops"),
-        "external etcd keeps its tool": (
-            kops(EXTERNAL_ETCD, {TOOL: "cloudformation"}),
-            "cloudformation",
-        ),
-        "external etcd on a retired tool": (kops(EXTERNAL_ETCD, {TOOL: "kube-aws"}), "kubeadm"),
+        "external etcd": (kops(EXTERNAL_ETCD, {TOOL: "kubeadm"}), "cloudformation"),
+        "a retired tool": (kops(EXTERNAL_ETCD, {TOOL: "kube-aws"}), "cloudformation"),
         "EKS keeps its tool": (eks({TOOL: "terraform"}), "terraform"),
     },
 )

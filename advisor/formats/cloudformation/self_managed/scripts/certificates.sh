@@ -48,7 +48,7 @@ renew() {
     touch "$FILES/renewing"
   fi
   # Reported first, so that the alarm sees a node whose renewal keeps failing.
-  report_metric CertificateDaysLeft "${days#* }" || say "Cannot report the expiry to CloudWatch."
+  report_metrics CertificateDaysLeft "${days#* }" || say "Cannot report the expiry to CloudWatch."
   if [[ -f $FILES/renewing ]]; then
     run_kubeadm "$LOCAL_CONFIG" certs renew all
     # etcd reads its certificates for each new connection, so it keeps running.

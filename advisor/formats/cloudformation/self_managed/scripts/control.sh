@@ -25,8 +25,9 @@ install_secrets() {
   (umask 077 && openssl pkey -out "$PKI/sa.key") <<<"$key"
   openssl pkey -pubout -out "$PKI/sa.pub" <<<"$key"
   if [[ -f $FILES/encryption.template ]]; then
+    # A running cluster has no key yet if an edit has turned on the encryption.
     # shellcheck disable=SC2034
-    ENCRYPTION_KEY=$(read_secret encryption-key openssl rand -base64 32)
+    ENCRYPTION_KEY=$(IS_NEW_CLUSTER=yes read_secret encryption-key openssl rand -base64 32)
     install -d -m 0700 /etc/kubernetes/encryption
     (umask 077 && fill "$FILES/encryption.template" ENCRYPTION_KEY >/etc/kubernetes/encryption/providers.yaml)
   fi
@@ -113,7 +114,7 @@ start() {
   start_renewals
   publish
   start_timer publish 60
-  [[ $STACKED == no ]] || start_backups
+  [[ $STACKED == no ]] || start_etcd_timers
   report_ready
 }
 

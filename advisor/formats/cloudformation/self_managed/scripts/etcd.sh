@@ -1,13 +1,6 @@
 LOCAL_CONFIG=$FILES/member.yaml
 RUNS_ETCD=yes
 
-is_healthy() {
-  local answer
-  answer=$(curl -sf --max-time 10 --cacert "$PKI/etcd/ca.crt" --key "$PKI/etcd/healthcheck-client.key" \
-    --cert "$PKI/etcd/healthcheck-client.crt" https://127.0.0.1:2379/health) &&
-    [[ $answer == *'"health":"true"'* ]]
-}
-
 # write_config INITIAL_CLUSTER INITIAL_CLUSTER_STATE
 write_config() {
   # shellcheck disable=SC2034
@@ -53,9 +46,9 @@ start() {
   attach_volume
   [[ -f $CONFIGURED ]] || configure_member
   start_renewals
-  retry 60 5 is_healthy || fail "Waiting for etcd to have a quorum."
+  retry 60 5 is_etcd_healthy "$LOCAL_ETCD" || fail "Waiting for etcd to have a quorum."
   write_parameter "members/$MEMBER" joined --overwrite
-  start_backups
+  start_etcd_timers
   report_ready
 }
 

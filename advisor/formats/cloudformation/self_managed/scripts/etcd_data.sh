@@ -1,5 +1,6 @@
 # Backups, restores and membership changes. $ETCD_MEMBERS has the format of --initial-cluster.
 DATA=$VOLUME/data
+LOCAL_ETCD=https://127.0.0.1:2379
 # While this file exists, the data is only what a failed "kubeadm init" or "kubeadm join" left.
 INCOMPLETE=$VOLUME/incomplete
 
@@ -46,17 +47,17 @@ read_status_with_leader() {
 
 # Every member runs this, and only the leader takes the backup.
 backup() {
-  local status member leader today snapshot=$VOLUME/backup.db endpoint=https://127.0.0.1:2379
+  local status member leader today snapshot=$VOLUME/backup.db
   [[ -n $BUCKET ]] || fail "Backups are disabled (etcd.backup.enabled)."
   exec 9>"$FILES/backup.lock"
   flock 9
-  trap '(($? == 0)) || report_metric EtcdBackups 0' EXIT
+  trap '(($? == 0)) || report_metrics EtcdBackups 0' EXIT
   # An election or a slow answer must not cost the backup of a whole interval.
-  status=$(retry 10 3 read_status_with_leader "$endpoint") || fail "etcd is down or has no leader."
+  status=$(retry 10 3 read_status_with_leader "$LOCAL_ETCD") || fail "etcd is down or has no leader."
   member=$(grep -oP '^"MemberID" : \K\d+' <<<"$status")
   leader=$(grep -oP '^"Leader" : \K\d+' <<<"$status")
   [[ $member == "$leader" ]] || return 0
-  run_etcdctl "$endpoint" snapshot save "$snapshot"
+  run_etcdctl "$LOCAL_ETCD" snapshot save "$snapshot"
   aws s3 cp --only-show-errors "$snapshot" "s3://$BUCKET/recent/$(date -u +%Y-%m-%dT%H%M%SZ).db"
   today=$(date -u +%F)
   if ! grep -qsx "$today" "$VOLUME/last-daily-backup"; then
@@ -64,7 +65,7 @@ backup() {
     echo "$today" >"$VOLUME/last-daily-backup"
   fi
   rm "$snapshot"
-  report_metric EtcdBackups 1
+  report_metrics EtcdBackups 1
 }
 
 start_backups() {
@@ -118,4 +119,5 @@ wait_until_ready() {
     fail "The node is not ready after 15 minutes. See: journalctl -u k8s-machine"
 }
 
-MEMBER_COMMANDS='start backup renew prepare-restore stop-for-restore finish-restore wait-until-ready'
+MEMBER_COMMANDS='start backup renew report-health maintain defragment'
+MEMBER_COMMANDS+=' prepare-restore stop-for-restore finish-restore wait-until-ready'

@@ -80,7 +80,8 @@ attach_interface() {
     "$(metadata "network/interfaces/macs/$first/subnet-ipv4-cidr-block")" 1101
   route_from "$ADDRESS" "$link" "$subnet" 1102
   # Use the fixed address inside the VPC, because etcd compares it with the peer certificate.
-  ip route replace "$subnet" dev "$link" src "$ADDRESS" metric 50
+  # Without a metric, this wins over the first interface's route, whichever metric that has.
+  ip route replace "$subnet" dev "$link" src "$ADDRESS"
   gateway=$(ip route show default table 1102 | cut -d' ' -f3)
   for range in $(metadata "network/interfaces/macs/$mac/vpc-ipv4-cidr-blocks"); do
     ip route replace "$range" via "$gateway" dev "$link" src "$ADDRESS"
@@ -98,9 +99,14 @@ start_timer() {
   systemctl enable --now "k8s-$1.timer"
 }
 
-report_metric() {
-  aws cloudwatch put-metric-data --namespace k8s-advisor --dimensions "Stack=$STACK" \
-    --metric-name "$1" --value "$2"
+# report_metrics NAME VALUE [NAME VALUE]...
+report_metrics() {
+  local data=()
+  while (($# > 0)); do
+    data+=("MetricName=$1,Value=$2,Dimensions=[{Name=Stack,Value=$STACK}]")
+    shift 2
+  done
+  aws cloudwatch put-metric-data --namespace k8s-advisor --metric-data "${data[@]}"
 }
 
 # run_kubeadm CONFIG ARGUMENT...

@@ -1,3 +1,4 @@
+# Usage: ./restore-etcd.sh [KEY]
 
 fail() {
   printf 'restore-etcd.sh: %s\n' "$*" >&2
@@ -6,27 +7,8 @@ fail() {
 
 # run_on_members ARGUMENT...: runs k8s-machine on all instances, and stops if it fails on any.
 run_on_members() {
-  local command instance status has_failed=no
-  command=$(aws ssm send-command --document-name AWS-RunShellScript --instance-ids "${instances[@]}" \
-    --parameters "{\"commands\":[\"/usr/local/sbin/k8s-machine $*\"]}" \
-    --timeout-seconds 120 --query Command.CommandId --output text)
-  for instance in "${instances[@]}"; do
-    while :; do
-      status=$(aws ssm list-command-invocations --command-id "$command" --instance-id "$instance" \
-        --query 'CommandInvocations[0].Status' --output text)
-      case $status in
-        None | Pending | InProgress | Delayed) sleep 3 ;;
-        *) break ;;
-      esac
-    done
-    if [ "$status" != Success ]; then
-      has_failed=yes
-      echo "$instance: $status" >&2
-      aws ssm get-command-invocation --command-id "$command" --instance-id "$instance" \
-        --query StandardErrorContent --output text >&2
-    fi
-  done
-  [ "$has_failed" = no ] || fail "Stopped at $1. Fix the cause, then run the script again."
+  run_on_instances 3600 "/usr/local/sbin/k8s-machine $*" "${instances[@]}" >/dev/null ||
+    fail "Stopped at $1. Fix the cause, then run the script again."
 }
 
 bucket=$(aws cloudformation describe-stacks --stack-name "$STACK" --output text \
