@@ -69,8 +69,13 @@ class ViewSwitcher(ContentSwitcher):
 
     def focus_view(self) -> None:
         """Move the focus to the current view."""
-        if view := self._views.get(self.current or ""):
+        view = self._views.get(self.current or "")
+        if view is None:
+            return
+        if view.is_mounted:
             view.take_focus()
+        else:  # Textual ignores the request until the view has composed its widgets
+            view.call_later(self.focus_view)
 
     def select_row(self, view: str, row: str) -> None:
         """Move the cursor of a view to ``row``."""
