@@ -26,9 +26,9 @@ from advisor.report.design_schema import (
     get_array_suffix,
     get_nested_section_name,
 )
-from advisor.report.layout.text import format_count
 from advisor.rules import Rule
 from advisor.rules.schema import AVAILABILITY_FACTS, BILL_FACTS, PLAN_FACTS, FieldType
+from advisor.text import format_count
 
 _PRICE_REGION: Final = "us-east-1"
 _INPUTS: Final[Mapping[Input, str]] = {

@@ -12,7 +12,6 @@ from advisor.decisions import (
 from advisor.model.markdown import (
     escape_markdown,
 )
-from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.wording.rules import (
     condition_lines,
     describe_applicable_platforms,
@@ -21,6 +20,7 @@ from advisor.report.wording.rules import (
     source_markdown,
 )
 from advisor.rules import Example, Rule, Severity
+from advisor.text import capitalize_first, format_count
 
 AREAS: Final[Mapping[str, str]] = {
     "goal": "Goals",

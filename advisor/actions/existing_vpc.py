@@ -18,6 +18,7 @@ from advisor.formats.vpc.replies import COMMANDS, SUBNETS
 from advisor.formats.vpc.selection import VpcSelection
 from advisor.inputs.access import DiskAccess
 from advisor.model.text import MAX_PLAN_BYTES, printable, raise_file_too_large
+from advisor.text import shorten_list
 
 _VPC_ID: Final = re.compile(r"vpc-[0-9a-f]{8,}")
 _MOST_LISTED: Final = 20
@@ -165,7 +166,5 @@ def _find_subnet(vpc: ExistingVpc, entry: str) -> ExistingSubnet:
 
 
 def _format_choices(choices: Sequence[str]) -> str:
-    lines = list(choices[:_MOST_LISTED])
-    if rest := choices[_MOST_LISTED:]:
-        lines.append(f"and {len(rest):,} more")
+    lines = shorten_list(choices, _MOST_LISTED)
     return "".join(f"\n  {line}" for line in lines)

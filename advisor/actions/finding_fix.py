@@ -25,6 +25,7 @@ from advisor.evaluate import Evaluation, compute_fix_changes
 from advisor.model.design import Design, is_imported
 from advisor.rules import BROKEN_RULE, RuleBook
 from advisor.scenarios import ScenarioChange
+from advisor.text import pluralize
 from advisor.versions import parse_major_minor
 
 NEEDS_MANUAL_DECISION: Final = "this finding requires a manual decision"
@@ -145,5 +146,5 @@ def explain_unapplied_fix(updates: Sequence[FieldUpdate], rule_id: str) -> str:
 def explain_worse_scenarios(worse: Sequence[ScenarioChange], rule_id: str) -> str:
     """Return why the fix of a warning is made only when it is named; empty if nothing is worse."""
     titles = ", ".join(f'"{change.scenario.short_title}"' for change in worse)
-    subject = f"failure scenario{'s' * (len(worse) > 1)} {titles}"
+    subject = f"failure {pluralize('scenario', len(worse))} {titles}"
     return titles and f"the fix worsens the {subject}; apply it with --rule {rule_id}"

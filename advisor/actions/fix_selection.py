@@ -39,6 +39,7 @@ from advisor.model import paths
 from advisor.model.changes import Changes, apply_changes
 from advisor.model.design import Design, is_imported
 from advisor.rules import BROKEN_RULE, Finding, RuleBook, Severity
+from advisor.text import format_whole_dollars
 
 _MAX_COST_INCREASE_RATIO: Final = Decimal("0.1")
 """The maximum total cost increase from fixes that were not requested by rule ID."""
@@ -182,7 +183,8 @@ class FixSelector:
     def _explain_needed_name(self, fix: AssessedFix, limit_usd: Decimal | None) -> str:
         rule, change = fix.finding.rule, fix.assessment
         if limit_usd is not None and change.added_usd > 0 and change.after.bill.total > limit_usd:
-            return f"the fix adds ${change.added_usd:,.0f}/month; apply it with --rule {rule}"
+            added = format_whole_dollars(change.added_usd)
+            return f"the fix adds {added}/month; apply it with --rule {rule}"
         if doors := check_design_transition(self.design, change.after, self.rules).fired:
             named = ", ".join(sorted(door.rule for door in doors))
             return (

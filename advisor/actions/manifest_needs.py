@@ -11,10 +11,10 @@ from advisor.formats.workloads import WorkloadTotals
 from advisor.in_cluster.checked_objects import CheckedObjects
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.model.needs.open_needs import OpenNeed, OpenNeedKind
-from advisor.model.sentences import lower_first_word
 from advisor.model.values.position import Position
 from advisor.recommend.context import DerivationContext
 from advisor.rules import Finding, Severity
+from advisor.text import lower_first_word
 
 _POD_SECURITY: Final = "admission by Pod Security"
 _NEEDS_BY_RULE: Final = {

@@ -18,6 +18,7 @@ from advisor.plan.placement.simulation import iter_unsimulated_needs
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.proposals.proposing import Proposals
 from advisor.scenarios.unprotected import UnprotectedWorkload
+from advisor.text import capitalize_first
 
 
 class ProposedCluster(NamedTuple):
@@ -63,7 +64,7 @@ def _iter_unprotected_workloads(cluster: ProposedCluster) -> Iterator[OpenNeed]:
         cause = f"{'each' if names[1:] else 'it'} {reason}"
         if seconds := max(each.restart_seconds or 0 for each in workloads):
             cause += f" and is down for about {format_duration(seconds)} while it restarts"
-        remedy = f"{fix[:1].upper()}{fix[1:]}."
+        remedy = f"{capitalize_first(fix)}."
         yield OpenNeed(OpenNeedKind.UNMET, "AZ failure tolerance", names, cause, remedy)
 
 

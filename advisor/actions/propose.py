@@ -20,7 +20,7 @@ from advisor.model.sections.infrastructure import Placement
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.needs import complete_goals
-from advisor.recommend.proposals import proposing as proposals
+from advisor.recommend.proposals import proposing
 from advisor.recommend.proposals.proposing import DesignRequirements, Proposals
 from advisor.recommend.proposals.titles import LEAN, RECOMMENDED
 from advisor.store.designs import DesignStore, SavedDesignFile
@@ -135,7 +135,7 @@ def propose(
         answers=defaults.answers,
     )
     derivation = DerivationContext(context.evaluate, context.catalog, context.rules)
-    found = proposals.propose(requirements, derivation, progress=progress or (lambda *_: None))
+    found = proposing.propose(requirements, derivation, progress=progress or (lambda *_: None))
     open_needs = list_open_needs(found, workload, derivation)
     shown = found.recommended or found.compromises[0].proposal
     notes = tuple(defaults.list_notes(shown.design))

@@ -138,7 +138,8 @@ def answer_named_rules(design: Design, rules: RuleBook, named: Iterable[str]) ->
     fields = [
         path
         for rule in map(rules.rule, named)
-        for path in (rule.question.when if rule.question else ())
+        if rule.question
+        for path in rule.question.when
         if path in rule.fix
     ]
     origin = design.origin
@@ -289,7 +290,7 @@ def select_rules_to_fix(
     """Return the ``named`` rules, or else those of all errors and optionally all warnings."""
     if named:
         return {rules.rule(rule_id).id for rule_id in named}
-    severities = (Severity.ERROR, *([Severity.WARNING] if warnings else []))
+    severities = {Severity.ERROR, Severity.WARNING} if warnings else {Severity.ERROR}
     return {finding.rule for finding in evaluation.findings.fired if finding.severity in severities}
 
 
@@ -390,7 +391,9 @@ def _drop_unneeded_field_changes(
             if smaller := without(i, alike):
                 kept = smaller
                 continue
-            for change in alike if len(alike) > 1 and not is_large else ():
+            if is_large or len(alike) <= 1:
+                continue
+            for change in alike:
                 smaller = without(i, [change])
                 if smaller is None:
                     break  # identical node groups need the same change

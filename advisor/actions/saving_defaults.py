@@ -26,12 +26,9 @@ def save_defaults(design: Design, store: DesignStore) -> str:
 
     An empty answer leaves the saved one alone. Raises ``AdvisorError``.
     """
-    fields = (
-        *FIELDS_OF_ONE_ACCOUNT,
-        TAGS,
-        FRAMEWORKS_FIELD,
-        *([OIDC] if uses_oidc(design) else []),
-    )
+    fields = [*FIELDS_OF_ONE_ACCOUNT, TAGS, FRAMEWORKS_FIELD]
+    if uses_oidc(design):
+        fields.append(OIDC)
     values = {path: to_unvalidated_value(paths.get(design, path)) for path in fields}
     values = {path: value for path, value in values.items() if value}
     if not values:

@@ -26,6 +26,7 @@ from advisor.model.text import printable
 from advisor.savings import Saving, SavingKind, SavingsList
 from advisor.savings.ranking import build_saving, combine_savings, find_conflict
 from advisor.savings.saving import INTERRUPTION_HANDLER
+from advisor.text import capitalize_first
 
 if TYPE_CHECKING:
     from advisor.explore.saving_search import SavingSearch
@@ -258,7 +259,9 @@ def locate_saving(saving: Saving, imported: ImportResult | None) -> SavingSource
     """Return the file and line of a saving in the imported files, without trying its diff."""
     path = next(iter(saving.candidate.values))
     mark = imported.locate_field(path) if imported and not path.endswith(".purchase") else None
-    return SavingSource(mark.file, None if mark.within else mark.line) if mark else SavingSource()
+    if not mark:
+        return SavingSource()
+    return SavingSource(mark.file, None if mark.within else mark.line)
 
 
 def _write_saving(cluster: Cluster, files: ClusterFiles, saving: Saving) -> VerifiedEdit | str:
@@ -267,7 +270,7 @@ def _write_saving(cluster: Cluster, files: ClusterFiles, saving: Saving) -> Veri
         return saving.candidate.no_diff_reason
     for loss in saving.losses:
         if loss.kind is LossKind.SELECTED_BY_NAME:
-            return f"{loss.message[0].upper()}{loss.message[1:]}."
+            return f"{capitalize_first(loss.message)}."
     if not any(file.editable for file in files.input.files):
         return "The input is generated. Pass the directory with its source files."
     try:

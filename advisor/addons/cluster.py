@@ -343,13 +343,13 @@ class ClusterFacts(IngressFacts):
     def backup_locations(self) -> list[dict[str, str]]:
         """The buckets that Velero writes to. An S3 gateway endpoint serves only its Region."""
         bucket = self.backup_bucket
-        return [
-            {"name": "default", "bucket": bucket, "region": self._design.placement.region},
-            *(
+        locations = [{"name": "default", "bucket": bucket, "region": self._design.placement.region}]
+        if not self.isolated:
+            locations += [
                 {"name": region, "bucket": f"{bucket}-{region}", "region": region}
-                for region in ([] if self.isolated else self.backup_regions)
-            ),
-        ]
+                for region in self.backup_regions
+            ]
+        return locations
 
     @property
     def velero_takes_snapshots(self) -> bool:

@@ -28,8 +28,8 @@ from advisor.addons.template import Variables
 from advisor.addons.variables import build_variables
 from advisor.catalog import Catalog
 from advisor.model.design import Design
-from advisor.model.sentences import join_words
 from advisor.model.vocabulary import PodSecurity
+from advisor.text import join_words
 from advisor.versions import minor_version
 
 STAGES: Final = ("crds", "network", "capacity", "gitops", "foundation", "ingress", "platform")

@@ -18,6 +18,7 @@ from advisor.availability.parameters import Parameters, load_availability_data
 from advisor.availability.scenario import Scenario
 from advisor.errors import AdvisorError
 from advisor.model.values.quorum import quorum
+from advisor.text import format_count
 
 # Closed-form quorum model. AZs fail completely and independently, and members in the healthy AZs
 # fail independently. Members are interchangeable, so AZ states that leave the same number of
@@ -237,14 +238,10 @@ def _outage_probability_in_scenario(layout: MemberLayout, scenario: Scenario) ->
 
 def _describe_members(layout: MemberLayout) -> str:
     if not layout.api:
-        return f"{_format_count(layout.etcd, 'control plane node')} with stacked etcd"
+        return f"{format_count(layout.etcd, 'control plane node')} with stacked etcd"
     return (
-        f"{_format_count(layout.api, 'API server')} and {_format_count(layout.etcd, 'etcd member')}"
+        f"{format_count(layout.api, 'API server')} and {format_count(layout.etcd, 'etcd member')}"
     )
-
-
-def _format_count(number: int, noun: str) -> str:
-    return f"{number} {noun}" if number == 1 else f"{number} {noun}s"
 
 
 def _build_member_failure_cause(
@@ -347,7 +344,7 @@ def _build_maintenance_cause(control_plane: ControlPlane) -> DowntimeCauseModel:
             return "The remaining members keep serving while one member is replaced."
         return (
             f"{rolls(base):g} rolling updates per year x {minutes_each(base):g} min x "
-            f"{_format_count(machines, 'non-redundant instance')}"
+            f"{format_count(machines, 'non-redundant instance')}"
             + (", with failover to a warm standby." if standby else ".")
         )
 

@@ -16,6 +16,7 @@ from advisor.availability.common_causes import build_region_outage_cause
 from advisor.availability.estimate import MINUTES_PER_YEAR, DowntimeBreakdown
 from advisor.availability.parameters import Parameters
 from advisor.availability.scenario import Scenario
+from advisor.text import pluralize
 
 
 class VolumeClass(StrEnum):
@@ -125,7 +126,7 @@ def _build_volume_failure_cause(volumes: Volumes) -> DowntimeCauseModel:
     def explanation(base: Scenario) -> str:
         expected = (
             f"{volumes.count * rate(base):.2g} expected failures per year for {volumes.count} "
-            f"volume{'' if volumes.count == 1 else 's'}"
+            f"{pluralize('volume', volumes.count)}"
         )
         if not lone:
             return f"{expected}. Another replica serves the data."

@@ -31,8 +31,10 @@ def combine_overlapping_outages(*spans: tuple[float, float]) -> float:
 
 def provision_parameters(scaling: NodeScaling) -> tuple[str, ...]:
     """Return the names of the parameters that determine node provisioning time."""
-    asked = _PROVISION.get(scaling)
-    return ("provision.node_group_seconds", *([asked] if asked else []))
+    names = ["provision.node_group_seconds"]
+    if asked := _PROVISION.get(scaling):
+        names.append(asked)
+    return tuple(names)
 
 
 def node_launch_minutes(scaling: NodeScaling, scenario: Scenario) -> float:

@@ -42,6 +42,7 @@ from advisor.availability.recovery_times import (
 from advisor.availability.scenario import Scenario
 from advisor.availability.zone_losses import zone_losses
 from advisor.availability.zones import build_load_balancer_and_nat_causes, build_zone_outage_cause
+from advisor.text import pluralize
 
 
 @lru_cache(maxsize=512)
@@ -151,7 +152,7 @@ def _build_node_failure_cause(
     def explanation(base: Scenario) -> str:
         count = fleet.nodes
         losses = (
-            f"{count:.3g} node{'' if count == 1 else 's'} x {base.instance_rate_per_year:g} "
+            f"{count:.3g} {pluralize('node', count)} x {base.instance_rate_per_year:g} "
             f"failures per year"
         )
         if worst := max(shorts):
@@ -177,8 +178,9 @@ def _build_node_failure_cause(
         *RESCHEDULE,
         *provision_parameters(scaling),
         "load_balancer.switch_seconds",
-        *(("node.detach_seconds",) if any(h.application.zonal_volume for h in alone) else ()),
     )
+    if any(each.application.zonal_volume for each in alone):
+        names += ("node.detach_seconds",)
     share = max(
         [*shorts, *(part.blind for part in fleet.parts), *(1 / each.nodes for each in alone)]
     )

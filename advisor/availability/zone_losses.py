@@ -90,7 +90,9 @@ def zone_losses(serving: DataPlane) -> ZoneOutageTable:
     fleet = scale_workers_to_peak(serving.workers, serving.demand.peak)
     workers = fleet.zones
     nat_zone = _single_nat_zone(serving.ways, workers)
-    others = {*serving.ways.load_balancer_zones, *([nat_zone] if nat_zone else [])}
+    others = set(serving.ways.load_balancer_zones)
+    if nat_zone:
+        others.add(nat_zone)
     zones = [*workers, *sorted(others.difference(workers))]
     if len(zones) > MAX_ZONES:
         raise AdvisorError(
@@ -241,10 +243,13 @@ def _add_load_balancer_effects(
     served, idle = entries & all_workers, all_workers & ~entries
     if ways.cross_zone or not served:
         return [effect if entries & ~lost else _OUTAGE for lost, effect in enumerate(alone)]
-    return [
-        alone[lost | idle if lost else 0] if served & ~lost else _OUTAGE
-        for lost in range(len(alone))
-    ]
+    effects = []
+    for lost in range(len(alone)):
+        if served & ~lost:
+            effects.append(alone[lost | idle if lost else 0])
+        else:
+            effects.append(_OUTAGE)
+    return effects
 
 
 def _group_identical_effects(

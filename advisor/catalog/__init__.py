@@ -2,6 +2,8 @@
 
 `bundled()` returns the snapshot in ``data/``. Every price and limit has a `Provenance` (source,
 date and kind). A missing value is None, never zero.
+
+Start with ``snapshot``, which defines the catalog.
 """
 
 from __future__ import annotations

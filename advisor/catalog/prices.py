@@ -32,10 +32,8 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from advisor.patterns import LazyPattern
-
-_PAGE: Final = LazyPattern(r"\b(?:[a-z0-9-]+\.)+(?:com|io|dev|org|sh|date)\b(?:/[\w./#-]*\w)?")
-_REPOSITORY: Final = LazyPattern(r"(?<![\w/.-])(?!EKS/)[A-Za-z0-9][A-Za-z0-9-]*/[A-Za-z][\w.-]*\w")
+_PAGE: Final = re.compile(r"\b(?:[a-z0-9-]+\.)+(?:com|io|dev|org|sh|date)\b(?:/[\w./#-]*\w)?")
+_REPOSITORY: Final = re.compile(r"(?<![\w/.-])(?!EKS/)[A-Za-z0-9][A-Za-z0-9-]*/[A-Za-z][\w.-]*\w")
 _AWS_PAGES: Final = {
     r"AWS (?:Price List API|offer file), (\w+)": (
         r"https://pricing.us-east-1.amazonaws.com/offers/v1.0/aws/\1/index.json"
@@ -180,8 +178,8 @@ FORMAT: Final = 1
 GLOBAL_REGION: Final = "global"
 """The pseudo-region for prices that are the same in all regions."""
 
-_PRICE = LazyPattern(r"[0-9]{1,12}(\.[0-9]{1,18})?")
-_DAY = LazyPattern(r"\d{4}-\d{2}-\d{2}")
+_PRICE = re.compile(r"[0-9]{1,12}(\.[0-9]{1,18})?")
+_DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
 
 
 class CorruptPriceFileError(ValueError):

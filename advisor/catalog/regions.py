@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date
@@ -23,12 +24,11 @@ from advisor.catalog.prices import (
     apply_negotiated_discount,
     inter_region_item,
 )
-from advisor.patterns import LazyPattern
 
-_INTERRUPTION_DATE = LazyPattern(r"interruption range.*?(\d{4}-\d{2}-\d{2})")
+_INTERRUPTION_DATE = re.compile(r"interruption range.*?(\d{4}-\d{2}-\d{2})")
 """Matches the interruption data's date in a source, if it differs from the price date."""
-_DIRECTION = LazyPattern(r"north|south|east|west|central")
-_USD_REGION = LazyPattern(rf"(?!cn-)(?:[a-z]{{2}}|us-gov)-(?:{_DIRECTION.pattern}){{1,2}}-[1-9]")
+_DIRECTION = re.compile(r"north|south|east|west|central")
+_USD_REGION = re.compile(rf"(?!cn-)(?:[a-z]{{2}}|us-gov)-(?:{_DIRECTION.pattern}){{1,2}}-[1-9]")
 
 
 class ServicePrices:
@@ -305,7 +305,9 @@ class RegionPriceBook:
         savings, interruption, *_, number = row
         origin = self._sources[number]
         dated = _INTERRUPTION_DATE.search(origin.source)
-        when = (dated[1] if dated else origin.as_of) if interruption else ""
+        when = ""
+        if interruption:
+            when = dated[1] if dated else origin.as_of
         return SpotDiscount(savings, interruption, origin, when)
 
     def _less_discount(self, service: str, price: Price) -> Price:

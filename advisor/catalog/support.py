@@ -221,8 +221,9 @@ class UpgradeBreakingChange:
 
     def applies_to(self, *, managed: bool, kops: bool) -> bool:
         """Return whether the change applies to this kind of cluster."""
-        kind = "eks" if managed else "kops" if kops else "kubeadm"
-        return self.tools in ("both", kind)
+        if managed:
+            return self.tools in ("both", "eks")
+        return self.tools in ("both", "kops" if kops else "kubeadm")
 
     def drop_kops_fix(self) -> UpgradeBreakingChange:
         """Return the change for another tool, whose files must not get the fields of kops."""

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from enum import StrEnum
 from typing import Final, NamedTuple
 
-from advisor.model.sentences import lower_first_word
 from advisor.model.text import printable
+from advisor.text import lower_first_word
 
 
 class LossKind(StrEnum):

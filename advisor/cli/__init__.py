@@ -1,7 +1,8 @@
 """The command line: a click group that imports each command on demand.
 
-``COMMANDS`` lists all commands. Keep top-level imports in command modules light, because ``--help``
-imports every one of them.
+Start with ``COMMANDS``, which names the module of each. The subpackages follow the headings of
+``--help``, and all commands print through ``output``. Keep top-level imports in command modules
+light, because ``--help`` imports every one of them.
 """
 
 from __future__ import annotations

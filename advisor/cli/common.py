@@ -59,8 +59,9 @@ class CommonOptions(InputValues):
             allow_broken_rules=allow_broken_rules,
             project=os.curdir,
         )
-        for warning in () if quiet else context.warnings:
-            print_status(f"Warning: {warning}")
+        if not quiet:
+            for warning in context.warnings:
+                print_status(f"Warning: {warning}")
         return context
 
     def list_rule_options(self) -> list[str]:

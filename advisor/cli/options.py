@@ -183,8 +183,11 @@ cache_option = click.option("--no-cache", is_flag=True, help="Do not read or wri
 
 def create_input_option(entry: ClusterInput) -> Callable[[Callback], Callback]:
     """Return the option for an input. Pass it to ``common_options``, which collects its value."""
-    notes = " Use - for stdin." * (entry is input_spec.MANIFESTS)
-    notes += " Repeatable." * entry.is_repeatable
+    description = entry.description
+    if entry is input_spec.MANIFESTS:
+        description += " Use - for stdin."
+    if entry.is_repeatable:
+        description += " Repeatable."
     return click.option(
         entry.option,
         INPUT_PREFIX + entry.name,
@@ -192,7 +195,7 @@ def create_input_option(entry: ClusterInput) -> Callable[[Callback], Callback]:
         metavar=entry.metavar or None,
         type=click.Choice(entry.choices) if entry.choices else None,
         callback=_parse_minor_version if entry is input_spec.TOOL_VERSION else None,
-        help=entry.description + notes,
+        help=description,
     )
 
 

@@ -15,8 +15,8 @@ from advisor.cli.output import (
     print_status,
 )
 from advisor.report.layout.remaining_time import RemainingTimeEstimator
-from advisor.report.layout.text import format_count
 from advisor.store.prices import load_price_catalog
+from advisor.text import format_count, join_first, shorten_list
 
 _MAX_LISTED = 8
 
@@ -76,17 +76,13 @@ class ProgressPrinter:
 
 
 def _print_list(mark: str, lines: Sequence[str], tell: Callable[[str], None]) -> None:
-    for line in lines[:_MAX_LISTED]:
+    for line in shorten_list(lines, _MAX_LISTED):
         tell(f"  {mark}{line}")
-    if len(lines) > _MAX_LISTED:
-        tell(f"  {mark}and {len(lines) - _MAX_LISTED} more")
 
 
 def format_names(names: Collection[str]) -> str:
     """Join names with commas, shortening a long list."""
-    shown = list(names)[:_MAX_LISTED]
-    more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""
-    return ", ".join(shown) + more
+    return join_first(list(names), _MAX_LISTED)
 
 
 def print_price_changes(regions: Iterable[str]) -> None:

@@ -1,6 +1,8 @@
 """Compare designs by decisions, cost, failure scenarios and findings.
 
 The comparison uses existing evaluations, so its figures always match those of each design.
+
+Start with ``compare``. ``explanation`` says why the costs differ.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Estimates a plan's monthly cost, with the formula, price and price source of every line."""
+"""Estimates a plan's monthly cost, with the formula, price and price source of every line.
+
+Start with ``estimate``. ``charges`` lists what can be charged.
+"""
 
 from __future__ import annotations
 

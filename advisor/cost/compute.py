@@ -32,6 +32,7 @@ from advisor.plan.resources import (
     PodSize,
     Resource,
 )
+from advisor.text import format_usd
 
 _LIKE_RESERVED = "estimated: same rate as a Reserved Instance with the same term"
 _ALL = 100
@@ -166,7 +167,7 @@ def _price_spot(resource: Resource, size: InstanceSize, pricing: PricingContext)
     quote = pricing.rates.machine(size.instance_type, spot=True)
     hourly = pricing.rates.spot_range(size.instance_type)
     if hourly is not None:
-        notes.append(f"${hourly.low:.4f} to ${hourly.high:.4f} per hour")
+        notes.append(f"{format_usd(hourly.low, 4)} to {format_usd(hourly.high, 4)} per hour")
     line = _price_instance_hours(resource, size, "Spot average", quote, pricing, (), tuple(notes))
     if hourly is None:
         return line

@@ -10,6 +10,7 @@ from advisor.cost.charges import Category, Charge, get_cost_category
 from advisor.cost.estimated_rates import basis_of
 from advisor.model.vocabulary import Purchase
 from advisor.plan.resources import Resource, ResourceKind, ResourceRole
+from advisor.text import format_unit_price
 
 CENT = Decimal("0.01")
 _ONE = Decimal(1)
@@ -158,12 +159,6 @@ def round_metered_amount(amount: Decimal) -> Decimal:
 def round_to_cents(usd: Decimal) -> Decimal:
     """Round US dollars half up to the cent."""
     return usd.quantize(CENT, ROUND_HALF_UP)
-
-
-def format_unit_price(usd: Decimal) -> str:
-    """Format a unit price with all its digits and at least two decimals: ``$0.048``, ``$0.10``."""
-    whole, _, fraction = format_plain_number(usd).partition(".")
-    return f"${whole}.{fraction:0<2}"
 
 
 def format_plain_number(value: Decimal) -> str:

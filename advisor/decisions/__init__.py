@@ -1,8 +1,9 @@
-"""The registry of all design questions.
+"""Declares the design questions, and the needs that a user can state for a new cluster.
 
-The wizard, the ``ask`` command, comparisons, reports and the generated reference all read this
-registry. Each decision sets one model field and declares the dependent fields that each answer
-changes, so that no single answer leaves the design inconsistent.
+Start with ``decision`` for the data types, and ``registry`` for the list that the wizard, ``ask``,
+comparisons, reports and the generated reference read. Each decision sets one model field and
+declares the dependent fields that each answer changes, so that no single answer leaves the design
+inconsistent.
 """
 
 from __future__ import annotations

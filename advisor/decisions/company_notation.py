@@ -18,6 +18,7 @@ from advisor.model.text import printable
 from advisor.model.values.arns import parse_iam_arn, require_role_arn
 from advisor.model.values.tags import require_valid_tags
 from advisor.model.vocabulary import Permissions
+from advisor.text import capitalize_first
 
 _ROLE_FORM: Final = (
     "Write admin, edit or view, the role's ARN and any namespaces, with a semicolon between roles: "
@@ -140,4 +141,4 @@ def _unquote(text: str) -> str:
 
 def _convert_problem(problem: ValueError) -> AdvisorError:
     cause = printable(str(problem), 400)
-    return AdvisorError(f"{cause[0].upper()}{cause[1:]}.")
+    return AdvisorError(f"{capitalize_first(cause)}.")

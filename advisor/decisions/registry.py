@@ -8,7 +8,7 @@ from typing import Final
 
 from advisor.decisions.bucket_answers import convert_bucket_answer
 from advisor.decisions.decision import Decision, Input, Option, Step, StepInfo, Value
-from advisor.decisions.needs import declarations as needs
+from advisor.decisions.needs import declarations
 from advisor.decisions.questions import (
     api_access,
     autoscaling,
@@ -91,7 +91,7 @@ def registry() -> tuple[Decision, ...]:
     """Return all decisions, in the order in which ``ask`` prompts for them."""
     return (
         *requirements.DECISIONS,
-        *needs.DECISIONS,
+        *declarations.DECISIONS,
         *placement.DECISIONS,
         *control_plane.DECISIONS,
         *api_access.DECISIONS,

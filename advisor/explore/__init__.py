@@ -1,4 +1,7 @@
-"""Searches for the designs with the best trade-offs of cost, downtime and operational overhead."""
+"""Searches for the designs with the best trade-offs of cost, downtime and operational overhead.
+
+Start with ``search``, or ``by_platform`` for the variants of an existing design.
+"""
 
 from __future__ import annotations
 

@@ -131,10 +131,10 @@ def list_variable_settings(
             [f"{MACHINES}:{pool.name}" for pool in groups] if groups[1:] else [MACHINES]
         )
         hold = {*machines_settings, *(each.id for each in decisions.registry()), *hold} - {*free}
-    varies_instances = with_instances and MACHINES not in hold
-    for machines in _build_instance_settings(design, catalog, hold) if varies_instances else ():
-        found.append(machines)
-        taken.update(machines.options[0].changes)
+    if with_instances and MACHINES not in hold:
+        instances = _build_instance_settings(design, catalog, hold)
+        found += instances
+        taken.update(path for setting in instances for path in setting.options[0].changes)
     for decision in decisions.registry():
         named = decision.id in free
         among_all = (

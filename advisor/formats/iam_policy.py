@@ -14,16 +14,14 @@ from collections.abc import Callable, Iterable, Mapping
 from fnmatch import fnmatchcase
 from typing import Any, Final, NamedTuple
 
-from advisor.patterns import LazyPattern
-
 UNKNOWN_PART: Final = "${?}"
-PLACEHOLDER: Final = LazyPattern(r"\$\{[^{}]*\}|\$\([^()]*\)")
+PLACEHOLDER: Final = re.compile(r"\$\{[^{}]*\}|\$\([^()]*\)")
 WEB_IDENTITY_ACTION: Final = "sts:AssumeRoleWithWebIdentity"
 TOKEN_AUDIENCE: Final = "sts.amazonaws.com"
 
-_SERVICE_DOMAIN: Final = LazyPattern(rf"\.(?:amazonaws\.[a-z.]+|{PLACEHOLDER.pattern})$")
-_EKS_ISSUER: Final = LazyPattern(r"oidc[.-]eks\.([a-z0-9-]+)\.")
-_COMPARISON: Final = LazyPattern(r"(?:ForAnyValue:|ForAllValues:)?(String|Arn)(Not)?(Equals|Like)")
+_SERVICE_DOMAIN: Final = re.compile(rf"\.(?:amazonaws\.[a-z.]+|{PLACEHOLDER.pattern})$")
+_EKS_ISSUER: Final = re.compile(r"oidc[.-]eks\.([a-z0-9-]+)\.")
+_COMPARISON: Final = re.compile(r"(?:ForAnyValue:|ForAllValues:)?(String|Arn)(Not)?(Equals|Like)")
 
 
 class Principal(NamedTuple):
@@ -93,7 +91,9 @@ UNREAD_POLICY: Final[Policy] = (Statement(),)
 def any_true(values: Iterable[bool | None]) -> bool | None:
     """Three-valued OR."""
     found = set(values)
-    return True if True in found else None if None in found else False
+    if True in found:
+        return True
+    return None if None in found else False
 
 
 def all_true(values: Iterable[bool | None]) -> bool | None:

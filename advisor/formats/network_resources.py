@@ -63,6 +63,8 @@ def _iter_settings(document: Tree) -> Iterator[tuple[str, Any]]:
         for group in get_nested_list(document, key):
             sections[f"{key}[{get_nested(group, 'name')}]."] = group
     for prefix, section in sections.items():
-        for key, value in section.items() if isinstance(section, dict) else ():
+        if not isinstance(section, dict):
+            continue
+        for key, value in section.items():
             if _NETWORK_KEY.search(str(key)):
                 yield f"{prefix}{key}", value

@@ -64,7 +64,9 @@ class DocumentView:
 
     def items(self) -> Iterator[DocumentView]:
         """Yield the elements of a list."""
-        for position, value in enumerate(self.value if isinstance(self.value, list) else ()):
+        if not isinstance(self.value, list):
+            return
+        for position, value in enumerate(self.value):
             place = (*self.place, position)
             self._seen.add(place)
             yield DocumentView(value, place, self._seen)

@@ -13,6 +13,7 @@ from advisor.errors import AdvisorError
 from advisor.formats.input_files import InputFile
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.shell import quote_shell_word
+from advisor.text import format_remainder
 
 if TYPE_CHECKING:
     from advisor.formats.deployments import SearchScope
@@ -67,7 +68,7 @@ def _find_jsonnet_clusters(scope: SearchScope) -> Iterator[Gap]:
             importer = re.compile(rb"import\s+['\"](?:[^'\"\n]*/)?%s['\"]" % name)
             first, *others = [other for other in texts if importer.search(texts[other])] or [path]
             gap = _describe_jsonnet(first) if first != path else gap
-            yield replace(gap, subject=f"{first} and {len(others)} more") if others else gap
+            yield replace(gap, subject=f"{first}{format_remainder(len(others))}") if others else gap
 
 
 def _describe_jsonnet(path: Path) -> Gap:

@@ -339,7 +339,9 @@ def _iter_storage(cluster: JoinedCluster) -> Iterator[FilledField]:
     used = [claim.storage_class for claim in iter_claims(cluster)] or defaults
     classes = [e for e in used if e and e.is_exact and e.get("provisioner") in EBS_PROVISIONERS]
     described = list(map(_describe_storage_class, classes))
-    for path in described[0] if described else ():
+    if not described:
+        return
+    for path in described[0]:
         # A design has one kind of volume, so it takes only what all classes agree on.
         if all(each.get(path) == described[0][path] for each in described):
             yield FilledField(path, described[0][path], classes[0].start)

@@ -2,6 +2,8 @@
 
 Everything that affects the result is an argument. Resolving a single design or manifest imports
 neither pydantic nor a YAML parser, which keeps cached results fast.
+
+Start with ``resolver``.
 """
 
 from advisor.inputs.clusters import split_clusters

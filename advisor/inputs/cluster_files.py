@@ -172,7 +172,9 @@ def _take_linked_files(by_folder: dict[Path, _OwnedFiles]) -> dict[str, list[Inp
         foreign = [
             f for owned in by_folder.values() for t in owned if t is not tool for f in owned[t]
         ]
-        for file in clusters if foreign else ():
+        if not foreign:
+            continue
+        for file in clusters:
             if prerequisites := tool.find_prerequisites(file, foreign):
                 linked[file.name] = [*linked.get(file.name, ()), *prerequisites]
     taken = {file.name for files in linked.values() for file in files}
@@ -187,8 +189,9 @@ def _take_linked_files(by_folder: dict[Path, _OwnedFiles]) -> dict[str, list[Inp
 def _describe_unjoined_nodes(owned: _OwnedFiles) -> Iterator[Gap]:
     """Yield a gap for each stack of node groups that neither a reference nor its folder joins."""
     for tool, files in owned.items():
-        has_cluster = any(_defines_cluster(file, tool) for file in files)
-        for file in () if has_cluster else files:
+        if any(_defines_cluster(file, tool) for file in files):
+            continue
+        for file in files:
             if _NODE_GROUP_STACK.search(file.data):
                 reason = "nothing ties its node groups to a cluster"
                 remedy = "Put it in one folder with the cluster's template."

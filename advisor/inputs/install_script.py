@@ -10,18 +10,17 @@ from typing import Final, NamedTuple
 from advisor.errors import AdvisorError
 from advisor.formats.input_files import InputFile, Role
 from advisor.inputs.access import DiskAccess
-from advisor.patterns import LazyPattern
 
 _OWN_FUNCTION: Final = "\nrender_values() {"
 """Only the script of an export defines it, so that no other script is interpreted."""
-_INSTALL_COMMAND: Final = LazyPattern(
+_INSTALL_COMMAND: Final = re.compile(
     r"^ +(?:install_chart|take_over_chart|apply_chart) ([a-z0-9][\w-]*) +(\S+) +(\S+)(.*)",
     re.MULTILINE,
 )
-_DEPLOY_COMMAND: Final = LazyPattern(r"^ +deploy_stack \S+ +(aws/addons\.yaml)", re.MULTILINE)
-_WITHOUT_VALUES: Final = LazyPattern(r"^WITHOUT_VALUES=(.*)", re.MULTILINE)
+_DEPLOY_COMMAND: Final = re.compile(r"^ +deploy_stack \S+ +(aws/addons\.yaml)", re.MULTILINE)
+_WITHOUT_VALUES: Final = re.compile(r"^WITHOUT_VALUES=(.*)", re.MULTILINE)
 _AUTOSCALER: Final = "cluster-autoscaler"
-_SCALES_CLUSTER_API: Final = LazyPattern(r"^[^#\n]*\bcloudProvider\W+clusterapi\b", re.MULTILINE)
+_SCALES_CLUSTER_API: Final = re.compile(r"^[^#\n]*\bcloudProvider\W+clusterapi\b", re.MULTILINE)
 
 
 class ScriptChart(NamedTuple):

@@ -51,5 +51,6 @@ def _find_files(reference: str, options: InputOptions, path: Path) -> list[str]:
 def list_input_files(resolved: ResolvedInput) -> Iterator[str]:
     """Yield the files of an input, including its manifests and the files that it cannot read."""
     yield from (file["path"] for file in resolved.files_used())
-    yield from resolved.manifests.files if resolved.manifests else ()
+    if resolved.manifests:
+        yield from resolved.manifests.files
     yield from (gap.file for gap in resolved.gaps if gap.file and not gap.file.endswith(".json"))

@@ -28,6 +28,7 @@ from advisor.inputs.walk import walk_folder
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.shell import quote_shell_word
 from advisor.store.boundary import is_inside
+from advisor.text import format_remainder
 
 DeploymentSource = Callable[[SearchScope], Iterable[Deployment | Gap]]
 
@@ -162,8 +163,10 @@ def _find_plugin_projects(scope: SearchScope) -> Iterator[Deployment | Gap]:
 def _find_plugin_files(scope: SearchScope) -> Iterator[Deployment]:
     """Yield the searched folder as a project of each plug-in that recognizes it or its files."""
     top, readers = scope.tree.top, registry.plugin_readers()
+    if not readers:
+        return
     candidates = []
-    for name in scope.tree.top_files if readers else ():
+    for name in scope.tree.top_files:
         with suppress(AdvisorError):  # the search of cluster files has a gap for it
             if name.lower().endswith(MANIFEST_SUFFIXES):
                 candidates.append(scope.access.read(top / name))
@@ -185,7 +188,7 @@ def _name_deployment(deployment: Deployment, top: Path) -> str:
 def _describe_samples(paths: Sequence[Path]) -> list[Gap]:
     if not paths:
         return []
-    more = f" and {len(paths) - 1} more" if len(paths) > 1 else ""
+    more = format_remainder(len(paths) - 1)
     remedy = f"To check one, run: k8s-advisor check {quote_shell_word(str(paths[0]))}"
     return [Gap(GapKind.FILE, f"{paths[0]}{more}", "examples and test data are skipped", remedy)]
 

@@ -14,6 +14,7 @@ from advisor.formats.input_files import InputFile, Role
 from advisor.model.gaps import Gap
 from advisor.model.text import printable
 from advisor.store.designs import SavedDesignFile
+from advisor.text import join_first
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
@@ -231,7 +232,7 @@ class ResolvedInput:
         lines = [
             "Files used: "
             + "; ".join(
-                f"{_join_first(names, limit)} ({role})" for role, names in by_role.items() if names
+                f"{join_first(names, limit)} ({role})" for role, names in by_role.items() if names
             )
             for limit in range(_MAX_NAMES_PER_ROLE, 0, -1)
         ]
@@ -251,8 +252,3 @@ class ResolvedInput:
         for file in self.files:
             parts += [file.name, file.role.value, file.data]
         return (*parts, *self.warnings, *map(repr, self.gaps), self.label)
-
-
-def _join_first(names: list[str], limit: int) -> str:
-    hidden = len(names) - limit
-    return ", ".join(names[:limit]) + (f" and {hidden} more" if hidden > 0 else "")

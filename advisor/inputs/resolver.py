@@ -326,5 +326,6 @@ def _suggest_similar_names(reference: str, store: DesignStore | None) -> str:
         return (
             f"This design was deleted. To restore it, run: k8s-advisor designs restore {reference}"
         )
-    names = [*(store.names() if store is not None else ()), *presets.names()]
+    saved = store.names() if store is not None else ()
+    names = [*saved, *presets.names()]
     return did_you_mean(reference, names, otherwise=f"Presets: {', '.join(presets.names())}.")

@@ -27,7 +27,6 @@ from advisor.recommend import Advice, OptionRow, choose_design
 from advisor.report.cost.estimate import describe_line
 from advisor.report.failures.availability import get_downtime_estimates
 from advisor.report.failures.rescheduling import rescheduling_data
-from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.rule_explanation import explain
 from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.wording.controls import controls_data
@@ -42,6 +41,7 @@ from advisor.report.wording.siblings import describe_combined_cost
 from advisor.report.wording.totals import describe_total, describe_totals, total_data
 from advisor.rules import Rule, Severity, select_findings_with_questions
 from advisor.session import Session
+from advisor.text import capitalize_first, format_count
 
 _MAX_SEARCH_RESULTS = 10
 
@@ -279,6 +279,7 @@ def build_explain_response(
     not_fixed = explain_unwritable_fix(loaded, definition.id) if loaded and made else None
     if made and isinstance(fix, UnfixedFinding):
         not_fixed = not_fixed or fix.reason
+    input_fields = _describe_input(root, loaded) if loaded else {}
     return responses.ExplainResponse(
         id=definition.id,
         title=definition.title,
@@ -288,7 +289,7 @@ def build_explain_response(
         if on
         else " ".join(capitalize_first(text) for _, text in list_remediations(definition)),
         sources=[format_source(each) for each in definition.sources],
-        **(_describe_input(root, loaded) if loaded else {}),
+        **input_fields,
         verdict=on.verdict.value if on else None,
         reason=on.reason if on else None,
         fix=dict(made.edits) if made else None,

@@ -27,8 +27,8 @@ from advisor.model.vocabulary import (
     ScenarioId,
 )
 from advisor.report.failures.rescheduling import drains_data
-from advisor.report.layout.text import format_count
 from advisor.store.project import Project
+from advisor.text import format_count
 
 _MAX_COMPARED: Final = 5
 

@@ -7,6 +7,7 @@ can equal a default. A design without the record is all given.
 
 from __future__ import annotations
 
+import re
 import zlib
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cache
@@ -19,7 +20,6 @@ from advisor.model import paths
 from advisor.model.design import Design, Origin
 from advisor.model.sections.company import COMPANY_FIELDS
 from advisor.model.sections.infrastructure import NodePool
-from advisor.patterns import LazyPattern
 
 NODE_GROUPS: Final = "nodes.pools"
 SPOT_SHARE: Final = "nodes.pools[].spot_percent"
@@ -62,7 +62,7 @@ _SELF_MANAGED_ARCHITECTURE: Final = frozenset(
 )
 _ALWAYS_RECORDED: Final = (_CONTROL_PLANE_TYPE, "etcd.topology", "network.cni")
 """Every derived design has these entries. There are several, because one may be damaged."""
-_GROUP_PATH: Final = LazyPattern(rf"nodes\.pools\[([^\]]+)\](?:\.(?:{'|'.join(PLANNED_FIELDS)}))?")
+_GROUP_PATH: Final = re.compile(rf"nodes\.pools\[([^\]]+)\](?:\.(?:{'|'.join(PLANNED_FIELDS)}))?")
 
 
 def has_derived_architecture(design: Design) -> bool:

@@ -42,7 +42,9 @@ def list_input_gaps(design: Design) -> tuple[Gap, ...]:
     subjects = {gap.subject for gap in recorded}
     fields_by_cause: dict[str, list[str]] = {}
     for path, causes in design.origin.unknown.items():
-        for cause in causes if path in design.origin.assumed else ():
+        if path not in design.origin.assumed:
+            continue
+        for cause in causes:
             fields_by_cause.setdefault(cause, []).append(path)
     unknown = (
         _describe_unknown_value(cause, tuple(fields))

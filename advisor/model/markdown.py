@@ -7,19 +7,18 @@ from collections.abc import Collection, Iterable, Sequence
 from typing import Final
 
 from advisor.model.text import printable
-from advisor.patterns import LazyPattern
 
 _MAX_LENGTH: Final = 20_000
 
-_NEEDS_BACKSLASH: Final = LazyPattern(
+_NEEDS_BACKSLASH: Final = re.compile(
     r"[\\`*\[\]|~]"
     r"|(?<![^\W_])_|_(?![^\W_])"  # an underscore starts emphasis only at a word boundary
     r"|\$(?!\d)"  # GitHub's math; an amount cannot close it
 )
-_NEEDS_ENTITY: Final = LazyPattern(r"<|&(?=#?\w+;)|(?<![^\W_])@|#(?=\d)")
+_NEEDS_ENTITY: Final = re.compile(r"<|&(?=#?\w+;)|(?<![^\W_])@|#(?=\d)")
 """The starts of HTML, entities, mentions and issue links, which a backslash does not stop."""
 _ENTITIES: Final = {"<": "&lt;", "&": "&amp;", "@": "&#64;", "#": "&#35;"}
-_BLOCK_MARK: Final = LazyPattern(r"^(?:\d+(?=[.)](?:\s|$))|(?=[-+=](?:[\s=-]|$)|[#>]))")
+_BLOCK_MARK: Final = re.compile(r"^(?:\d+(?=[.)](?:\s|$))|(?=[-+=](?:[\s=-]|$)|[#>]))")
 """The position of the mark that would start a list, rule, heading or quote."""
 
 

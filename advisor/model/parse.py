@@ -22,12 +22,11 @@ from advisor.model.text import (
     printable,
     raise_file_too_large,
 )
-from advisor.patterns import LazyPattern
 
 # JSON escapes some characters as surrogate pairs (``\ud83d\ude80``), which YAML does not support.
 # Each half is parsed as a private-use character and joined afterwards, preserving positions.
-_HALF: Final = LazyPattern(r"\\(?:u[dD]([89a-fA-F][0-9a-fA-F]{2})|.)", re.DOTALL)
-_PAIR: Final = LazyPattern("([\ue800-\uebff])([\uec00-\uefff])")
+_HALF: Final = re.compile(r"\\(?:u[dD]([89a-fA-F][0-9a-fA-F]{2})|.)", re.DOTALL)
+_PAIR: Final = re.compile("([\ue800-\uebff])([\uec00-\uefff])")
 _OFFSET: Final = 0x1000
 """The offset from surrogates (U+D800) to the private-use characters that mask them (U+E800)."""
 
@@ -60,13 +59,13 @@ PathPart = str | int
 # Without libyaml, the pure Python loader emits the same events about ten times more slowly.
 _LOADER: Final = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
-_NOT_TEXT: Final = LazyPattern("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f\x80-\x84\x86-\x9f]")
-_OTHER_BLANK: Final = LazyPattern(r":([^\S \t\r\n])")
+_NOT_TEXT: Final = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f\x80-\x84\x86-\x9f]")
+_OTHER_BLANK: Final = re.compile(r":([^\S \t\r\n])")
 """Matches a colon followed by unusual whitespace, such as a no-break space from a web page."""
-_CONFLICT_MARKER: Final = LazyPattern(r"^(?:<{7,}|\|{7,}|={7,}|>{7,})(?= |\r?$)", re.MULTILINE)
+_CONFLICT_MARKER: Final = re.compile(r"^(?:<{7,}|\|{7,}|={7,}|>{7,})(?= |\r?$)", re.MULTILINE)
 _DIGESTS: Final = ["origin", "derived"]
 _ALWAYS_TEXT: Final = (["account", "id"], ["account", "tags"])
-_EXPRESSION: Final = LazyPattern(r"\{\{|\{%|%\{|\$\{")
+_EXPRESSION: Final = re.compile(r"\{\{|\{%|%\{|\$\{")
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,7 +167,7 @@ def find_template_expression(text: str) -> str:
     if found is None:
         return ""
     start = found.group()
-    closed = "}}" if start == "{{" else "%}" if start == "{%" else "}"
+    closed = {"{{": "}}", "{%": "%}"}.get(start, "}")
     return f"{start} ... {closed}"
 
 
@@ -217,6 +216,17 @@ def _decode_bytes(data: bytes, name: str) -> str:
         )
 
 
+def _reject_irregular_space(name: str, lines: Sequence[str], mark: SourcePosition) -> None:
+    # The parser reports an incomplete entry on the following line.
+    for number in (mark.line - 1, mark.line):
+        blank = _OTHER_BLANK.search(lines[number - 1]) if 0 < number <= len(lines) else None
+        if blank:
+            what = f"the character after the colon is U+{ord(blank[1]):04X}, not a regular space"
+            raise_document_error(
+                name, what, "Replace it with a regular space.", SourcePosition(number, blank.end())
+            )
+
+
 def _raise_syntax_error(name: str, text: str, error: yaml.YAMLError) -> NoReturn:
     _reject_conflict_markers(name, text)
     where = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
@@ -237,14 +247,8 @@ def _raise_syntax_error(name: str, text: str, error: yaml.YAMLError) -> NoReturn
             "Delete the ``` lines.",
             mark,
         )
-    # The parser reports an incomplete entry on the following line.
-    for number in (mark.line - 1, mark.line) if mark else ():
-        blank = _OTHER_BLANK.search(lines[number - 1]) if 0 < number <= len(lines) else None
-        if blank:
-            what = f"the character after the colon is U+{ord(blank[1]):04X}, not a regular space"
-            raise_document_error(
-                name, what, "Replace it with a regular space.", SourcePosition(number, blank.end())
-            )
+    if mark:
+        _reject_irregular_space(name, lines, mark)
     begun = getattr(error, "context_mark", None)
     for each in filter(None, (begun, where)):
         line = lines[each.line] if each.line < len(lines) else ""

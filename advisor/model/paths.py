@@ -6,6 +6,7 @@ is selected by its index or, if it has one, its name.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from typing import Any
@@ -16,11 +17,10 @@ from pydantic_core import to_jsonable_python
 from advisor.errors import NotFoundError
 from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import remove_answered_fields
-from advisor.patterns import LazyPattern
 
 Step = str | int
 
-_STEP = LazyPattern(r"([A-Za-z_]\w*)|\[([^\]]+)\]|(\.)")
+_STEP = re.compile(r"([A-Za-z_]\w*)|\[([^\]]+)\]|(\.)")
 _WITH_DOTTED_KEYS = ("assumptions.availability", "assumptions.cost", "notes")
 
 

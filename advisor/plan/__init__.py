@@ -1,4 +1,9 @@
-"""Expands a design into the AWS resources that it creates and the facts that rules read."""
+"""Expands a design into the AWS resources that it creates and the facts that rules read.
+
+Start with ``build``, which returns a ``Plan``. ``resources`` defines its entries and ``facts`` its
+facts. ``layout`` assigns AZs and subnets, and ``provisioning`` says where the tools differ. Each
+subpackage holds one subject.
+"""
 
 from __future__ import annotations
 
@@ -10,14 +15,13 @@ from advisor.model.design import Design
 from advisor.plan.addresses.address_plan import list_deployed_subnets
 from advisor.plan.capacity.comparison import capacity_facts
 from advisor.plan.capacity.group_scaling_facts import build_group_scaling_facts
-from advisor.plan.components import control_plane, operations
-from advisor.plan.components import worker_nodes as nodes
+from advisor.plan.components import control_plane, operations, worker_nodes
 from advisor.plan.components.ingress import build_ingress_facts, plan_ingress_resources
 from advisor.plan.components.protections import build_protection_facts
 from advisor.plan.facts import FACT_BUILDERS, build_resource_count_facts
 from advisor.plan.layout import PlannedSubnet
 from advisor.plan.need_facts import build_need_facts
-from advisor.plan.network import vpc_resources as network
+from advisor.plan.network import vpc_resources
 from advisor.plan.network.endpoint_connections import build_endpoint_connection_facts
 from advisor.plan.network.worker_subnets import (
     build_egress_path_facts,
@@ -29,7 +33,7 @@ from advisor.plan.placement.storage_needs import build_local_volume_facts
 from advisor.plan.regions.failover import build_failover_facts
 from advisor.plan.regions.other_regions import plan_all_regions, plan_backup_copies
 from advisor.plan.resources import InstanceSize, Resource, ResourceKind, ResourceRole, Resources
-from advisor.plan.traffic import data_transfer as traffic
+from advisor.plan.traffic import data_transfer
 from advisor.plan.unread_facts import build_evidence_facts
 from advisor.plan.vcpu_facts import build_vcpu_facts
 
@@ -47,9 +51,9 @@ __all__ = [
 ResourceBuilder = Callable[[Design, Catalog], Sequence[Resource]]
 
 _RESOURCE_BUILDERS: Final[tuple[ResourceBuilder, ...]] = (
-    *network.PARTS,
+    *vpc_resources.PARTS,
     *control_plane.PARTS,
-    *nodes.PARTS,
+    *worker_nodes.PARTS,
     plan_ingress_resources,
     *operations.PARTS,
 )
@@ -92,9 +96,12 @@ def _plan_placeholder_instance(design: Design, _: Catalog) -> Sequence[Resource]
 PARTS: Final[tuple[ResourceBuilder, ...]] = (
     *map(
         _only_if_instances_known,
-        map(_with_backup_copies, (each for each in _RESOURCE_BUILDERS if each not in nodes.PARTS)),
+        map(
+            _with_backup_copies,
+            (each for each in _RESOURCE_BUILDERS if each not in worker_nodes.PARTS),
+        ),
     ),
-    *map(_only_if_instances_known, (*nodes.PAID_PARTS, *traffic.PARTS)),
+    *map(_only_if_instances_known, (*worker_nodes.PAID_PARTS, *data_transfer.PARTS)),
     _plan_placeholder_instance,
 )
 """Independent builders of billable resources, each of which reads few design fields.
@@ -105,7 +112,7 @@ costs add up to the cost of the whole plan.
 
 
 def _build_nat_facts(design: Design, _: Catalog) -> Mapping[str, Any]:
-    count = network.count_nat_gateways(design) if has_known_instances(design) else 0
+    count = vpc_resources.count_nat_gateways(design) if has_known_instances(design) else 0
     return {"nat_gateways": count}
 
 
@@ -142,7 +149,7 @@ class Plan(NamedTuple):
 def build(design: Design, catalog: Catalog) -> Plan:
     """Build the plan of ``design``. The result depends only on the arguments."""
     parts = (
-        (_RESOURCE_BUILDERS, traffic.PARTS)
+        (_RESOURCE_BUILDERS, data_transfer.PARTS)
         if has_known_instances(design)
         else ((_plan_placeholder_instance,), ())
     )

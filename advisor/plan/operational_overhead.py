@@ -25,6 +25,7 @@ from advisor.model.vocabulary import (
 )
 from advisor.plan.layout import etcd_zones, has_external_etcd
 from advisor.plan.provisioning import get_bastion_kind
+from advisor.text import pluralize
 
 Parts = Iterator[tuple[str, str]]
 """Pairs of a component name and a description of the work."""
@@ -145,13 +146,13 @@ def _list_control_plane_components(design: Design) -> Parts:
     plane = design.control_plane
     if plane.managed:
         return
-    instances = "1 instance" if plane.count == 1 else f"{plane.count} instances"
+    instances = f"{plane.count} {pluralize('instance', plane.count)}"
     rolls = design.upgrades.rolls_per_year
     yield (
         "control-plane machines",
         (
             f"You size and patch {instances}, with {rolls} rolling "
-            f"update{'' if rolls == 1 else 's'} per year."
+            f"{pluralize('update', rolls)} per year."
         ),
     )
     yield (
@@ -163,16 +164,13 @@ def _list_control_plane_components(design: Design) -> Parts:
         "etcd",
         (
             f"You manage quorum, disks, backups and restores for {members} "
-            f"member{'' if members == 1 else 's'}."
+            f"{pluralize('member', members)}."
         ),
     )
     if has_external_etcd(design):
         yield (
             "etcd machines",
-            (
-                f"You patch and replace {members} instance{'' if members == 1 else 's'}, "
-                f"one at a time."
-            ),
+            f"You patch and replace {members} {pluralize('instance', members)}, one at a time.",
         )
 
 

@@ -1,6 +1,8 @@
 """Bundled example designs: current architectures, and historical ones from a 2018 talk.
 
 A preset is an ordinary design file that sets only non-default values.
+
+Start with ``names`` and ``load``.
 """
 
 from __future__ import annotations

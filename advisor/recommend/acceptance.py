@@ -20,7 +20,6 @@ from advisor.model.derived_fields import (
 )
 from advisor.model.design import Design
 from advisor.model.queries.existing_egress import list_fixed_subnets
-from advisor.model.sentences import join_words
 from advisor.model.vocabulary import Tool
 from advisor.plan.etcd_size import get_etcd_instance_type
 from advisor.plan.needs import list_needs
@@ -61,6 +60,7 @@ from advisor.recommend.stages import STAGED_QUESTIONS
 from advisor.recommend.stages.cidrs import CIDR_FIELDS, VPC_CIDR
 from advisor.recommend.stages.network import DECIDED_BY_SUBNETS
 from advisor.recommend.stages.subnets import LAYOUT
+from advisor.text import join_words
 
 NODE_GROUPS_QUESTION: Final = Decision(
     id="node-groups",

@@ -17,11 +17,11 @@ from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.model.design import Design
 from advisor.model.queries.workload_kinds import has_jobs_open_to_spot, is_harmed_by_spot
 from advisor.model.queries.zone_goals import CAPACITY_FIELD, has_zone_outage_goal
-from advisor.model.sentences import join_words
 from advisor.model.vocabulary import Environment, Metrics, NetworkAccess, ScenarioId
 from advisor.recommend.answers.applying import Answer, get_question
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.stages.placement import choose_zone_count
+from advisor.text import join_words
 
 SOME_SPOT: Final = 0.01
 """A share that selects the planned layout with the least Spot."""

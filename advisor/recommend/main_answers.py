@@ -16,7 +16,6 @@ from advisor.decisions.patches.placeholders import is_example_cidr
 from advisor.decisions.route import POOLS, ROUTE, is_on_route
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.design import Design
-from advisor.model.dollars import format_whole_dollars
 from advisor.model.imported.assumed_fields import (
     Certainty,
     combine_knowledge,
@@ -31,6 +30,7 @@ from advisor.model.vocabulary import PoolKind, PrivatePath
 from advisor.plan.provisioning import vpc_exists
 from advisor.recommend.layouts import describe_nodes
 from advisor.recommend.ranking.cost_change import is_sized_by_placeholder
+from advisor.text import format_count, format_whole_dollars
 
 UNKNOWN: Final = "unknown"
 _MAX_TEXT_LENGTH: Final = 120
@@ -118,7 +118,7 @@ def _describe_size(design: Design, _: Catalog) -> Iterator[_Statement]:
 
 def _describe_zones(design: Design, _: Catalog) -> Iterator[_Statement]:
     count = count_node_zones(design)
-    text = "1 AZ" if count == 1 else f"{count} AZs"
+    text = format_count(count, "AZ")
     yield _Statement(qualify_answer(design, decisions.ZONE_COUNT.path, text))
 
 

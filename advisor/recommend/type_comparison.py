@@ -8,7 +8,6 @@ from advisor.catalog import Catalog
 from advisor.catalog.instance_types import LARGEST_VCPUS
 from advisor.decisions.registry import find_node_group
 from advisor.model.design import Design, cluster_exists
-from advisor.model.dollars import format_whole_dollars, subtract_rounded
 from advisor.model.sections.infrastructure import NodePool
 from advisor.plan.addresses.address_plan import count_missing_addresses
 from advisor.plan.capacity.required_sizes import must_keep_spare_nodes
@@ -28,6 +27,7 @@ from advisor.sizing.type_ranking import (
     has_small_share,
     uses_each_zone,
 )
+from advisor.text import format_whole_dollars, pluralize, subtract_rounded
 
 
 class TypeOption(NamedTuple):
@@ -92,7 +92,7 @@ def find_drawback(
     )
     missing = count_missing_addresses(own.design, catalog)
     if missing and not count_missing_addresses(other.design, catalog):
-        addresses = f"{missing:,} IP address{'es' * (missing != 1)}"
+        addresses = f"{missing:,} IP {pluralize('address', missing, 'addresses')}"
         return Drawback("Too few IPs", f"At maximum size, the subnets would lack {addresses}.")
     extra = subtract_rounded(row.evaluation.bill.total, best_row.evaluation.bill.total)
     if own.usd <= other.usd and (
@@ -110,7 +110,7 @@ def find_drawback(
     if per_pod is None or best_per_pod is None or per_pod >= best_per_pod:
         return None
     needs = "With AZ outage headroom, it" if must_keep_spare_nodes(own.design) else "It"
-    nodes = f"{own.pool.desired:,} whole node{'s' * (own.pool.desired != 1)}"
+    nodes = f"{own.pool.desired:,} whole {pluralize('node', own.pool.desired)}"
     more = f"{format_whole_dollars(extra)}/month more"
     return Drawback(
         "Higher total", f"{needs} needs {nodes}, and costs {more} than {best.node.instance.name}."
@@ -130,7 +130,7 @@ def _explain_little_memory(own: RankedType, other: RankedType, catalog: Catalog)
     if not has_margin or own.pool.desired <= other.pool.desired:
         sentence = "It has little memory to spare if the pods need more than estimated."
         return Drawback("Little memory", sentence)
-    nodes = f"{own.pool.desired:,} node{'s' * (own.pool.desired != 1)}"
+    nodes = f"{own.pool.desired:,} {pluralize('node', own.pool.desired)}"
     sentence = (
         "It has little memory per vCPU, and the nodes must hold 133% of the estimated memory. "
         f"That takes {nodes} instead of {other.pool.desired:,}."

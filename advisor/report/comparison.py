@@ -11,6 +11,7 @@ from advisor.compare import (
     CombinedCost,
     Comparison,
     ComparisonRow,
+    DecisionDifferenceRow,
     compute_known_differences,
     find_scenario_differences,
     list_answering_designs,
@@ -21,14 +22,9 @@ from advisor.cost.parts import split_costs
 from advisor.evaluate import Evaluation
 from advisor.plan.traffic.replication import list_additional_cluster_regions
 from advisor.recommend import choose_design
-from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.columns import GAP
 from advisor.report.layout.details import omit_repeats
 from advisor.report.layout.screen import Screen
-from advisor.report.layout.text import (
-    format_count,
-    label_with_colon,
-)
 from advisor.report.summary.comparison import format_section
 from advisor.report.summary.comparison_explanation import (
     describe_explanations,
@@ -45,6 +41,7 @@ from advisor.report.wording.totals import (
     total_data,
 )
 from advisor.scenarios import ScenarioChange
+from advisor.text import format_count, format_usd, label_with_colon
 
 _NOT_APPLICABLE: Final = "-"
 _MARGIN: Final = "  "
@@ -85,13 +82,14 @@ def _list_numeric_tables(comparison: Comparison) -> dict[str, Sequence[Compariso
     totals = map(_expand_estimate_cases, _label_downtime_rows(comparison.minutes))
     shares = map(_expand_estimate_cases, _label_downtime_rows(comparison.own_minutes))
     is_replicated = any(list_additional_cluster_regions(e.design) for e in comparison.evaluations)
+    instances_title = "Instances in the primary cluster" if is_replicated else "Instances"
     return {
         "Monthly cost (USD)": _format_costs(comparison),
         "Estimated downtime (from assumed failure rates)": [row for rows in totals for row in rows],
         f"{downtime.DESIGN_SHARE_LABEL} (excludes Region outages and common causes)": [
             rows[0] for rows in shares
         ],
-        "Instances" + " in the primary cluster" * is_replicated: comparison.machines,
+        instances_title: comparison.machines,
         "Findings": [
             ComparisonRow(SEVERITY_HEADINGS[row.label], row.values) for row in comparison.findings
         ],
@@ -310,16 +308,7 @@ def comparison_data(
         "machines": _serialize_rows(comparison.machines, int),
         "findings": _serialize_rows(comparison.findings, int),
         "differences": [
-            {
-                "step": d.step.value,
-                "path": d.path,
-                "title": d.title,
-                "answers": list(d.answers),
-                "one_way": d.one_way,
-                "given_in": list(answering[d.path]),
-                **({"how": d.how.value} if d.how else {}),
-            }
-            for d in comparison.differences
+            _serialize_difference(each, answering[each.path]) for each in comparison.differences
         ],
         "transitions": [
             {
@@ -340,6 +329,22 @@ def comparison_data(
             for each in comparison.transitions
         ],
     }
+
+
+def _serialize_difference(
+    difference: DecisionDifferenceRow, given_in: Iterable[int]
+) -> dict[str, Any]:
+    data: dict[str, Any] = {
+        "step": difference.step.value,
+        "path": difference.path,
+        "title": difference.title,
+        "answers": list(difference.answers),
+        "one_way": difference.one_way,
+        "given_in": list(given_in),
+    }
+    if difference.how:
+        data["how"] = difference.how.value
+    return data
 
 
 def _serialize_cost_differences(evaluations: Sequence[Evaluation]) -> list[dict[str, Any] | None]:

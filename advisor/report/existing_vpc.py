@@ -12,6 +12,7 @@ from advisor.formats.vpc.selection import VpcSelection
 from advisor.model.text import printable
 from advisor.model.vocabulary import SubnetEgress
 from advisor.report.layout.screen import Screen, Style, join_blocks
+from advisor.text import join_first
 
 SUBNET_HEADER: Final = ("Subnet", "AZ", "CIDR", "Free", "Role", "Egress")
 FREE_COLUMN: Final = SUBNET_HEADER.index("Free")
@@ -55,7 +56,7 @@ def _name_egress(subnet: ExistingSubnet) -> str:
 def describe_routed_networks(vpc: ExistingVpc) -> str:
     """Name the connected networks that the routes show; empty if there are none."""
     cidrs = list(vpc.routed_cidrs)
-    return f"Connected networks: {_join_first(cidrs)}." if cidrs else ""
+    return f"Connected networks: {join_first(cidrs, _MOST_LISTED)}." if cidrs else ""
 
 
 def describe_owner(vpc: ExistingVpc) -> str:
@@ -79,7 +80,7 @@ def format_selection(selection: VpcSelection, catalog: Catalog, screen: Screen) 
     notes = (
         describe_routed_networks(vpc),
         describe_owner(vpc),
-        f"Not used: {_join_first(unused)}." if unused else "",
+        f"Not used: {join_first(unused, _MOST_LISTED)}." if unused else "",
         "To choose other subnets or roles, list them with --subnet ID[=ROLE].",
     )
     return join_blocks(
@@ -93,8 +94,3 @@ def format_selection(selection: VpcSelection, catalog: Catalog, screen: Screen) 
 def _list_unused(selection: VpcSelection) -> list[ExistingSubnet]:
     used = {subnet.id for subnet in selection.subnets}
     return [subnet for subnet in selection.vpc.subnets if subnet.id not in used]
-
-
-def _join_first(items: list[str]) -> str:
-    rest = len(items) - _MOST_LISTED
-    return ", ".join(items[:_MOST_LISTED]) + (f" and {rest:,} more" if rest > 0 else "")

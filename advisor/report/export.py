@@ -18,12 +18,12 @@ from advisor.formats.exporting.folder import (
 )
 from advisor.formats.writing import Export, ExportFile
 from advisor.model.text import printable
-from advisor.report.layout.lists import format_list, join_sentences
+from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Cell, Screen, Style, join_blocks
-from advisor.report.layout.text import format_count
 from advisor.report.wording.fields import name_setting
 from advisor.store.files import format_path
 from advisor.store.output_folder import WrittenFolder
+from advisor.text import format_count, join_sentences
 
 
 class ExportView(NamedTuple):
@@ -98,11 +98,13 @@ def format_folder_export(
     steps = list_manual_steps(exported)
     approximated = list_approximations(exported)
     files = format_count(len(written.files) - len(written.kept), "file")
-    contents = join_sentences(
-        f"{README} lists {format_count(len(steps), 'manual step')}." * bool(steps),
-        f"{COVERAGE} explains {format_count(len(approximated), 'approximated field')}."
-        * bool(approximated),
-    )
+    sentences = []
+    if steps:
+        sentences.append(f"{README} lists {format_count(len(steps), 'manual step')}.")
+    if approximated:
+        fields = format_count(len(approximated), "approximated field")
+        sentences.append(f"{COVERAGE} explains {fields}.")
+    contents = join_sentences(*sentences)
     return [
         screen.paint(f"Wrote {files} to {format_path(folder)}. Start with {README}.", Style.BOLD),
         *screen.wrap(contents),

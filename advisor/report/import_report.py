@@ -15,6 +15,7 @@ from advisor.report.wording.findings import (
     file_location_data,
     finding_data,
 )
+from advisor.text import join_first
 
 _MAX_UNRESOLVED_SETTINGS: Final = 8
 _LONGEST_VALUE: Final = 200
@@ -202,10 +203,7 @@ def list_unresolved_settings(imported: ImportResult, *, with_resources: bool = T
 
 def describe_unresolved_settings(imported: ImportResult) -> str:
     """Name the first of ``list_unresolved_settings``, and count the others."""
-    places = list_unresolved_settings(imported)
-    more = len(places) - _MAX_UNRESOLVED_SETTINGS
-    listed = ", ".join(places[:_MAX_UNRESOLVED_SETTINGS])
-    return f"{listed} and {more} more" if more > 0 else listed
+    return join_first(list_unresolved_settings(imported), _MAX_UNRESOLVED_SETTINGS)
 
 
 def _format_assumed_value(value: Any) -> str:

@@ -13,9 +13,6 @@ from advisor.plan.network.pod_subnets import get_added_pod_cidr
 from advisor.recommend.layouts import describe_instances
 from advisor.recommend.ranking.platform_names import label_platform
 from advisor.recommend.ranking.price_gap import find_counterpart
-from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.lists import join_sentences
-from advisor.report.layout.text import format_count
 from advisor.report.search.proposal_notes import list_assumptions
 from advisor.report.search.proposals import label_requirements
 from advisor.report.summary.trade_offs import describe_cost_change, explain_scenario_differences
@@ -30,6 +27,7 @@ from advisor.report.wording.designs import (
 from advisor.report.wording.lean import LEAN_NAME, describe_lean_losses, summarize_lean_design
 from advisor.report.wording.open_needs import describe_open_needs
 from advisor.report.wording.totals import format_total
+from advisor.text import format_count, format_dollars, format_whole_dollars, join_sentences
 
 
 def label_suggestion(suggestion: Suggestion, suggestions: Suggestions) -> tuple[str, str]:
@@ -70,7 +68,7 @@ def _describe_missed_budget(closest: Suggestion, suggestions: Suggestions) -> st
     total = format_dollars(closest.evaluation.bill.total)
     lead = (
         f"As specified, {format_count(pods, 'pod')} would cost {total}/month, "
-        f"over your budget of ${budget:,}."
+        f"over your budget of {format_whole_dollars(budget or 0)}."
     )
     if affordable := suggestions.proposals.affordable_pods:
         return f"{lead} The budget is enough for {format_count(affordable, 'pod')}."

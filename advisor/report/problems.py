@@ -9,16 +9,20 @@ from advisor import decisions
 from advisor.actions.problems import Problem, ProblemFix
 from advisor.changes.update_behavior import UpdateBehavior
 from advisor.decisions.wording.field_titles import generalize_path, name_field
-from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
 from advisor.plan.nodes.node_groups import place_desired_nodes
-from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.text import capitalize_first, lowercase_first
 from advisor.report.search.savings import name_leading_scenario, summarize_risk
 from advisor.report.wording.outages import name_damage, name_outage
 from advisor.report.wording.scenarios import name_failure
 from advisor.savings import SavingKind
 from advisor.scenarios import Outcome
+from advisor.text import (
+    capitalize_first,
+    format_dollar_change,
+    format_dollars,
+    format_whole_dollars,
+    lowercase_first,
+)
 
 if TYPE_CHECKING:
     from advisor.actions.outages import Outage
@@ -149,9 +153,10 @@ def format_price(problem: Problem) -> str:
 
 def describe_causes(problem: Problem) -> Iterator[str]:
     """Yield a sentence for each finding of a problem, and one for each of its failures."""
-    for finding in () if _is_commitment(problem) else problem.findings:
-        is_in_row = finding.message == name_problem(problem)[:_UNCLIPPED_TITLE_LENGTH]
-        yield printable(finding.why if is_in_row else finding.message, _MAX_TEXT_LENGTH)
+    if not _is_commitment(problem):
+        for finding in problem.findings:
+            is_in_row = finding.message == name_problem(problem)[:_UNCLIPPED_TITLE_LENGTH]
+            yield printable(finding.why if is_in_row else finding.message, _MAX_TEXT_LENGTH)
     for position, outage in enumerate(problem.outages):
         if problem.failure and problem.findings and not position and not outage.is_required:
             continue  # the title and the finding have said it
@@ -161,7 +166,7 @@ def describe_causes(problem: Problem) -> Iterator[str]:
     if problem.outages and not problem.findings and problem.outages[0].is_accepted:
         yield "Your requirements accept this."
     if problem.saving is not None:
-        yield f"The change saves ${problem.saving.whole_dollars:,}/month."
+        yield f"The change saves {format_whole_dollars(problem.saving.whole_dollars)}/month."
 
 
 def describe_exceeded_budget(problem: Problem) -> str:
@@ -173,7 +178,8 @@ def describe_exceeded_budget(problem: Problem) -> str:
     if budget is None or not before.bill.total <= budget < after.bill.total:
         return ""
     total = format_dollars(after.bill.total)
-    return f"The fix raises the cost to {total}/month, over your budget of ${budget:,}."
+    limit = format_whole_dollars(budget)
+    return f"The fix raises the cost to {total}/month, over your budget of {limit}."
 
 
 def describe_remaining_outage(problem: Problem) -> str:

@@ -14,7 +14,6 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style
-from advisor.report.layout.text import format_count
 from advisor.report.wording.findings import format_design_header, waiver_text
 from advisor.report.wording.rules import (
     condition_lines,
@@ -30,6 +29,7 @@ from advisor.rules.executable import UNREAD_VALUES, UNSEEN_RESOURCES
 from advisor.rules.explain import ConditionClause, evaluate_clauses
 from advisor.rules.needs import describe_unmet_need
 from advisor.rules.schema import find_field_type
+from advisor.text import format_count
 
 _DESIGN: Final = "design."
 

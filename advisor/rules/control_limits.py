@@ -20,6 +20,7 @@ from advisor.model.vocabulary import (
     Tls,
     WafMode,
 )
+from advisor.text import join_sentences
 
 _LOAD_BALANCER_CONTROLS: Final = ("tls", "access-logs", "deletion-protection", "waf")
 _LOG_GROUP_FIELDS: Final = ("control_plane.logs", "network.flow_logs", "observability.logging")
@@ -57,10 +58,6 @@ def _explain_unexported(design: Design, protection: str) -> str:
     return "" if getattr(applied, protection) else _NOT_EXPORTED
 
 
-def _join_steps(*steps: str) -> str:
-    return " ".join(filter(None, steps))
-
-
 def _explain_secrets_key(design: Design) -> str:
     if design.control_plane.managed:
         return ""
@@ -83,12 +80,14 @@ def _explain_other_logs(design: Design, step: str) -> str:
 
 def _explain_retention(design: Design) -> str:
     audit = "" if design.control_plane.managed else "Keep the shipped audit log for a year."
-    return _join_steps(audit, _explain_other_logs(design, "Check that their store keeps a year."))
+    return join_sentences(
+        audit, _explain_other_logs(design, "Check that their store keeps a year.")
+    )
 
 
 def _explain_log_key(design: Design) -> str:
     others = _explain_other_logs(design, "Check the key of their store.")
-    return _join_steps(_explain_unexported(design, "log_key"), others)
+    return join_sentences(_explain_unexported(design, "log_key"), others)
 
 
 def _explain_deletion_protection(design: Design) -> str:
@@ -96,7 +95,7 @@ def _explain_deletion_protection(design: Design) -> str:
     plane = design.control_plane
     has_nlb = not plane.managed and plane.api_load_balancer == ApiLoadBalancer.NLB
     api = "Enable it on the API load balancer manually." if has_nlb else ""
-    return _join_steps(_explain_unexported(design, "deletion_protection"), api)
+    return join_sentences(_explain_unexported(design, "deletion_protection"), api)
 
 
 def _explain_flow_logs(design: Design) -> str:
@@ -121,7 +120,7 @@ def _explain_waf(design: Design) -> str:
         steps.append("Count mode blocks nothing. Review the matches, then set the WAF to block.")
     if needs_layer_4_nlb(design):
         steps.append("AWS WAF does not inspect the TCP and UDP traffic of the NLB.")
-    return _join_steps(*steps)
+    return join_sentences(*steps)
 
 
 def _explain_secret_store(design: Design) -> str:

@@ -127,8 +127,10 @@ def _validate_fix_value(
         raise RuleError(f"{place}: invalid value {value!r}; expected one of {words}")
     if isinstance(value, list):
         inner = find_field_type(environment.schema, f"{path}{LIST_WILDCARD}")
-        for each in value if inner else ():
-            _validate_fix_value(each, inner or field, f"{path}{LIST_WILDCARD}", environment, place)
+        if not inner:
+            return
+        for each in value:
+            _validate_fix_value(each, inner, f"{path}{LIST_WILDCARD}", environment, place)
 
 
 def _build_map_expression(elements: str, expression: str) -> str:

@@ -19,12 +19,12 @@ from typing import Any
 from advisor.catalog import Catalog, InstanceType, eni_max_pods, max_attachable_ebs_volumes
 from advisor.catalog.instance_types import list_current_equivalents, list_spot_substitutes
 from advisor.cel.standard import CelFunctionOverload
-from advisor.model.dollars import format_whole_dollars
 from advisor.model.values.arns import get_aws_partition
 from advisor.model.values.cidrs import PRIVATE_BLOCKS, networks_overlap
 from advisor.model.values.labels import is_dns_subdomain
 from advisor.model.values.quorum import quorum
 from advisor.rules import message
+from advisor.text import format_whole_dollars
 
 
 class MissingFact(Exception):
@@ -323,7 +323,7 @@ _WORDING = (
         ("dyn", "string"),
         "string",
         'For messages: counted(3, "node") is "3 nodes". Accepts a count or a list.',
-        message.format_count,
+        message.format_counted_noun,
     ),
     CelFunctionOverload(
         "dollars",

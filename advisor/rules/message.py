@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence, Sized
 
 from advisor.errors import RuleError
+from advisor.text import join_first, pluralize
 
 _SENTENCE_END = re.compile(r"(?<=[.?])\s+")
 _MAX_LISTED = 10
@@ -92,7 +93,7 @@ def format_value(value: object) -> str:
     if isinstance(value, list | tuple):
         shown = [format_value(each) for each in value]
         if len(shown) > _MAX_LISTED + 1:
-            shown[_MAX_LISTED:] = [f"{len(shown) - _MAX_LISTED:,} more"]
+            return join_first(shown, _MAX_LISTED)
         *first, last = shown or ["none"]
         return f"{', '.join(first)} and {last}" if first else last
     return str(value)
@@ -103,17 +104,16 @@ def choose_singular_or_plural(count: float | Sized, singular: str, plural: str) 
     return singular if _count_items(count) == 1 else plural
 
 
-def format_count(count: float | Sized, noun: str) -> str:
-    """Return a number with its noun, such as ``1 node`` or ``3 nodes``."""
-    return (
-        f"{format_value(_count_items(count))} {choose_singular_or_plural(count, noun, f'{noun}s')}"
-    )
+def format_counted_noun(count: float | Sized, noun: str) -> str:
+    """Implement ``counted``: ``1 node``, ``0 nodes`` or ``0.25 nodes``, from a number or a list."""
+    number = _count_items(count)
+    return f"{format_value(number)} {pluralize(noun, number)}"
 
 
 def format_names(noun: str, names: Sequence[object]) -> str:
     """Return a noun followed by quoted names, such as ``node groups "a" and "b"``."""
     quoted = [f'"{name}"' for name in names]
-    return f"{choose_singular_or_plural(names, noun, f'{noun}s')} {format_value(quoted)}"
+    return f"{pluralize(noun, len(names))} {format_value(quoted)}"
 
 
 def parse_names(text: str) -> tuple[str, ...]:

@@ -46,7 +46,9 @@ def sort_findings(findings: Iterable[Finding]) -> tuple[Finding, ...]:
 
 def _rank_finding(finding: Finding) -> tuple[int, bool, int]:
     # The tool's own rejection is what the user meets first. Its other checks concern details.
-    source = (0 if finding.refused_by else 2) if finding.about_file else 1
+    source = 1
+    if finding.about_file:
+        source = 0 if finding.refused_by else 2
     is_urgent = finding.blocks_startup or finding.assumes_production
     return _SEVERITY_ORDER[finding.severity], not is_urgent, source
 

@@ -1,7 +1,7 @@
 """Rule packs: named, versioned directories of rules that extend the bundled rules.
 
-A pack contains only data. Its name prefixes its rule IDs (``acme/NET-001``), so IDs from different
-packs cannot collide. A subdirectory with a ``pack.yaml`` is a separate pack. Example
+A pack contains only data. Its name prefixes its rule IDs (``acme/NET-001``), so packs with
+different names cannot collide. A subdirectory with a ``pack.yaml`` is a separate pack. Example
 ``pack.yaml``::
 
     name: acme
@@ -22,7 +22,6 @@ from typing import Final, NamedTuple
 
 from advisor.cel.runtime import Code
 from advisor.errors import DocumentError, RuleError
-from advisor.patterns import LazyPattern
 from advisor.resources import RULES_ENTRY_POINT, has_entry_points
 from advisor.rules.environment import BEFORE
 from advisor.rules.rule import Rule
@@ -40,8 +39,8 @@ MAX_ENTRIES: Final = 20_000
 MAX_DEPTH: Final = 5
 """Maximum directory depth. ``advisor/cli/cached_results.py`` scans to the same depth."""
 
-_NAME: Final = LazyPattern(r"[a-z0-9][a-z0-9-]{0,30}")
-_VERSION: Final = LazyPattern(r"[0-9A-Za-z][0-9A-Za-z.+-]{0,39}")
+_NAME: Final = re.compile(r"[a-z0-9][a-z0-9-]{0,30}")
+_VERSION: Final = re.compile(r"[0-9A-Za-z][0-9A-Za-z.+-]{0,39}")
 
 
 class RulePack(NamedTuple):

@@ -417,8 +417,9 @@ def compile_rule(rule: Rule, environment: RuleEnvironment) -> CompiledRule:
     decision = rule.decision or _infer_decision_field(rule, condition.reads)
     if decision:
         _check_design_field_exists(environment, decision, "decision")
-    for path in rule.question.when if rule.question else ():
-        _check_design_field_exists(environment, path, "question.when")
+    if rule.question:
+        for path in rule.question.when:
+            _check_design_field_exists(environment, path, "question.when")
     return CompiledRule(
         rule=replace(rule, decision=decision),
         reads=condition.reads,

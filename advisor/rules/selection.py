@@ -88,8 +88,10 @@ class RuleSelector:
 def _extend_to_aliases(
     severities: Mapping[str, str], entries: Sequence[ExecutableRule]
 ) -> dict[str, str]:
+    if not severities:
+        return {}
     extended = dict(severities)
-    for entry in entries if severities else ():
+    for entry in entries:
         ids = (entry.id, *entry.compiled.rule.aliases)
         if wanted := next((severities[each] for each in ids if each in severities), None):
             extended |= dict.fromkeys(ids, wanted)

@@ -129,7 +129,7 @@ def _propose_spot(design: Design, group: GroupUsage, catalog: Catalog) -> Candid
     }
     changes |= decisions.build_answer_patch(decision, percent, design, pool.name)
     handler = "AWS Node Termination Handler is installed, to drain interrupted nodes."
-    confirm = [handler] * (INTERRUPTION_HANDLER in changes)
+    confirm = [handler] if INTERRUPTION_HANDLER in changes else []
     return Candidate(
         f"{pool.name}: {percent}% Spot",
         changes,

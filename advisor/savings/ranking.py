@@ -103,7 +103,8 @@ def combine_savings(assessor: Assessor, rows: Sequence[Saving]) -> Saving | None
     if len(rows) == 1:
         return rows[0]
     parts = [row.candidate for row in rows]
-    title = f"{len(rows)} {'safe ' * all(row.is_safe for row in rows)}changes together"
+    noun = "safe changes" if all(row.is_safe for row in rows) else "changes"
+    title = f"{len(rows)} {noun} together"
     return build_saving(assessor, merge_candidates(parts, SavingKind.COMBINED, "", title))
 
 

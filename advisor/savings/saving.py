@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from advisor.changes import Assessment, Change, Loss
 from advisor.evaluate import Evaluation
 from advisor.model.changes import Changes
-from advisor.model.dollars import subtract_rounded
+from advisor.text import subtract_rounded
 
 MACHINES: Final = "machines"
 """The name by which ``--hold`` and ``--free`` refer to instance types and node counts.

@@ -20,6 +20,7 @@ from advisor.model.vocabulary import (
 )
 from advisor.savings.group_usage import GroupUsage
 from advisor.savings.saving import Candidate, SavingKind, SettingChange
+from advisor.text import pluralize
 from advisor.versions import parse_major_minor
 
 _GATEWAY_ENDPOINTS: Final = ("s3", "dynamodb")
@@ -155,7 +156,7 @@ def _propose_fewer_endpoints(design: Design) -> Candidate | None:
     if design.origin.declared.unassociated_node_subnets:
         return None
     return Candidate(
-        f"Remove {len(removed)} interface endpoint{'s' * (len(removed) > 1)}, and use NAT",
+        f"Remove {len(removed)} interface {pluralize('endpoint', len(removed))}, and use NAT",
         {"network.endpoints": kept},
         SavingKind.ENDPOINTS,
         "interface",

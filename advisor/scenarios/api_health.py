@@ -9,6 +9,7 @@ from advisor.plan.provisioning import get_api_load_balancer_kind, takes_etcd_bac
 from advisor.scenarios.cluster import RunningCluster
 from advisor.scenarios.failure import NLB, REGION, REGION_NETWORK, SPOT, STS, VPC_DNS, Failure
 from advisor.scenarios.outcomes import API, Impact, Outcome, ServiceHealth, report_unknown
+from advisor.text import pluralize
 
 _LAYOUT_FIELDS: Final = ("control_plane.count", "control_plane.zones", "etcd.members")
 _STOPS: Final = "so deployments and scaling stop"
@@ -71,7 +72,7 @@ def _describe_failover(cluster: RunningCluster, members: int, servers: int) -> S
     total, spare = len(plane.members), members - plane.quorum
     cause = f"{members} of {total} etcd members keep quorum"
     detail = f"{members} of {total} etcd members are healthy; " + (
-        f"quorum tolerates {spare} more failure{'' if spare == 1 else 's'}"
+        f"quorum tolerates {spare} more {pluralize('failure', spare)}"
         if spare
         else "one more failure breaks quorum"
     )

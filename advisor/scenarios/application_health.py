@@ -19,6 +19,7 @@ from advisor.scenarios.failure import (
 )
 from advisor.scenarios.outcomes import Impact, Outcome, ServiceHealth, report_unknown
 from advisor.scenarios.unprotected import explain_unprotected
+from advisor.text import pluralize
 
 
 class Situation(NamedTuple):
@@ -87,7 +88,7 @@ def _check_pods(
     name, replicas = application.name, application.replicas
     subject = application.label
     left = application.count_pods_left(hosts.zones, hosts.zones_down)
-    count = f"{left} of {replicas} pod{'' if replicas == 1 else 's'} available"
+    count = f"{left} of {replicas} {pluralize('pod', replicas)} available"
     if hosts.zones and not hosts.nodes_lost and not hosts.zones_down:
         return ServiceHealth(name, Impact(Outcome.UNAFFECTED, count))
     # The interruption notice lets Spot replacements launch before the nodes go.
@@ -95,7 +96,7 @@ def _check_pods(
     has_no_nodes = hosts.nodes_lost and not hosts.nodes_left and not is_replaced_in_time
     if hosts.zones_down == hosts.zones or (has_no_nodes and not hosts.zones_down):
         impact = Impact(Outcome.DOWN, f"{subject} has no node left")
-        detail = f"0 of {replicas} pod{'' if replicas == 1 else 's'} available"
+        detail = f"0 of {replicas} {pluralize('pod', replicas)} available"
         return _report_outage(application, situation, impact, detail)
     if left == 1 and application.may_have_standby:
         cause = f"{subject} survives only if its second replica is a standby"

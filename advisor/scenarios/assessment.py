@@ -151,7 +151,9 @@ def _assess_at_level(cluster: RunningCluster, failure: Failure) -> Assessment:
     counted += [data] if data and data.impact.outcome is Outcome.UNKNOWN else []
     loaded = {app.name for app in cluster.applications if app.shape}
     listed = [h for h, _ in applications if h.name not in loaded or not h.works or h.unprotected]
-    states = [ingress, egress, capacity, *listed, *([data] if data else [])]
+    states = [ingress, egress, capacity, *listed]
+    if data:
+        states.append(data)
     if shifted:
         states, counted = [*map(_soften, states)], [*map(_soften, counted)]
     workloads = _combine(counted)
@@ -203,7 +205,9 @@ def _find_eviction_blocker(losses: Sequence[GroupLoss]) -> str:
             after[zone] = after.get(zone, 0) + loss.left[zone]
     if not any(after.values()):
         return "at least one healthy node"
-    for zone, count in before.items() if sum(before.values()) <= _SMALL_CLUSTER else ():
+    if sum(before.values()) > _SMALL_CLUSTER:
+        return ""
+    for zone, count in before.items():
         silent = count - after[zone]
         if after[zone] and silent > 2 and silent / count >= _UNHEALTHY_ZONE_THRESHOLD:
             return (
@@ -230,8 +234,11 @@ def _reschedule_pods(
     normal_only = failure.needs_spare_for_normal_load
     for loss in losses:
         name = loss.group.pool.name
-        for zone, count in loss.group.nodes.items() if loss.reclaimed else ():
-            nodes.update(f"node:{name}/{zone}/{n}" for n in range(loss.left[zone] + 1, count + 1))
+        if loss.reclaimed:
+            for zone, count in loss.group.nodes.items():
+                nodes.update(
+                    f"node:{name}/{zone}/{n}" for n in range(loss.left[zone] + 1, count + 1)
+                )
         if loss.can_launch and not normal_only:
             limits[name] = loss.group.count_reachable(failure.zones) - loss.healthy
     can_grow = any(
@@ -257,13 +264,13 @@ def _iter_application_health(
         )
     stranded: dict[str, ServiceHealth] = {}
     services = {app.name for app in cluster.applications if not app.is_batch}
-    for workload in pods.stranded if pods else ():
-        assert pods is not None
-        health = _describe_stranded(
-            workload, pods, situation, is_service=workload.pods.name in services
-        )
-        known = stranded.setdefault(health.name, health)
-        stranded[health.name] = max(known, health, key=lambda each: each.impact.severity)
+    if pods:
+        for workload in pods.stranded:
+            health = _describe_stranded(
+                workload, pods, situation, is_service=workload.pods.name in services
+            )
+            known = stranded.setdefault(health.name, health)
+            stranded[health.name] = max(known, health, key=lambda each: each.impact.severity)
     for application in cluster.applications:
         health = check_application(application, situation)
         simulated = stranded.pop(application.name, None)

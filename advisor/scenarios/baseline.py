@@ -93,7 +93,7 @@ def _needs_growth(
         for loss in losses:
             scales = grows or loss.group.pool.name not in workers.unscaled
             reachable = loss.group._replace(scales=scales).count_reachable(zones)
-            counts.append(max(loss.healthy, reachable * loss.can_launch))
+            counts.append(max(loss.healthy, reachable) if loss.can_launch else loss.healthy)
         return min(1.0, workers.compute_served_share(counts, zone_lost=bool(zones)))
 
     return measure(grows=False) < measure(grows=True)

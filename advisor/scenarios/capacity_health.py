@@ -15,6 +15,7 @@ from advisor.scenarios.outcomes import CAPACITY, Impact, Outcome, ServiceHealth,
 from advisor.scenarios.rescheduling import Rescheduling
 from advisor.scheduling import PendingPods
 from advisor.scheduling.bounds import find_limit_per_node
+from advisor.text import pluralize
 
 _LAUNCHES_IN_OTHER_ZONES: Final = "new nodes launch in the other AZs"
 
@@ -163,7 +164,9 @@ def _compare_with_peak(
     total, count = healthy + lost, _describe_nodes(healthy, lost)
     now = workers.compute_served_share([loss.healthy for loss in losses], zone_lost=zone_lost)
     counts = [
-        max(loss.healthy, loss.group.count_reachable(failure.zones) * loss.can_launch)
+        max(loss.healthy, loss.group.count_reachable(failure.zones))
+        if loss.can_launch
+        else loss.healthy
         for loss in losses
     ]
     eventually = workers.compute_served_share(counts, zone_lost=zone_lost)
@@ -222,7 +225,7 @@ def _count_ec2_nodes(losses: Sequence[GroupLoss]) -> tuple[int, int]:
 
 
 def _describe_nodes(healthy: int, lost: int) -> str:
-    return f"{healthy} of {healthy + lost} node{'' if healthy + lost == 1 else 's'} healthy"
+    return f"{healthy} of {healthy + lost} {pluralize('node', healthy + lost)} healthy"
 
 
 def _can_relaunch(failure: Failure, losses: Sequence[GroupLoss]) -> bool:
@@ -266,7 +269,7 @@ def _check_without_nodes(
 
 def _describe_simulated_space(waiting: int, fits_peak: bool) -> str:
     if waiting:
-        return f"no space for {waiting} pod{'' if waiting == 1 else 's'}"
+        return f"no space for {waiting} {pluralize('pod', waiting)}"
     return "enough space at peak" if fits_peak else "enough space only below the peak"
 
 
@@ -281,7 +284,7 @@ def _describe_share(
         counts, zone_lost = [loss.healthy for loss in losses], bool(failure.zones)
         normal = cluster.workers.compute_served_share(counts, zone_lost=zone_lost, peak=False)
         return text if isinf(normal) else f"{text} ({normal:.0%} of normal demand)"
-    return f"{text} ({spare or 'no'} spare node{'' if spare == 1 else 's'})"
+    return f"{text} ({spare or 'no'} spare {pluralize('node', spare)})"
 
 
 def _describe_uncertain_launches(

@@ -116,8 +116,9 @@ def apply_failure(
                 left[zone] = max(0, left[zone] - 1)
         # Spot nodes are interrupted at any time, and without launches nothing replaces them.
         reclaimed = group.uses_spot and (no_launches or SPOT in failure.names)
-        for zone, count in group.count_reclaimed().items() if reclaimed else ():
-            left[zone] = max(0, left[zone] - count)
+        if reclaimed:
+            for zone, count in group.count_reclaimed().items():
+                left[zone] = max(0, left[zone] - count)
         can_launch = (
             nodes_can_join
             and not no_launches

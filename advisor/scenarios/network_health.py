@@ -27,6 +27,7 @@ from advisor.scenarios.outcomes import (
     ServiceHealth,
     report_unknown,
 )
+from advisor.text import pluralize
 
 _DNS_TTL_SECONDS: Final = 60
 """The TTL of a load balancer's DNS record (Elastic Load Balancing User Guide)."""
@@ -63,8 +64,7 @@ def check_ingress(
         return ServiceHealth(INGRESS, Impact(Outcome.DOWN, cause), detail)
     if impact := _check_load_balancer_services(cluster, failure):
         return ServiceHealth(INGRESS, impact)
-    cause = f"{subject} is healthy in {len(healthy)} of {len(zones)} AZ"
-    cause += "" if len(zones) == 1 else "s"
+    cause = f"{subject} is healthy in {len(healthy)} of {len(zones)} {pluralize('AZ', len(zones))}"
     seconds = cluster.timings.load_balancer_switch_seconds
     if failed_nodes.intersection(zones):
         impact = _check_stranded_targets(cluster, failed_nodes)

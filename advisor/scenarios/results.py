@@ -144,13 +144,16 @@ class ScenarioResults:
         applications = self.cluster.applications
         reasons = (explain_unprotected(application, self.cluster) for application in applications)
         known = {workload.name: workload for workload in reasons if workload}
-        for zone in self.cluster.zones if self._design.workload.shapes else ():
+        if not self._design.workload.shapes:
+            return tuple(known.values())
+        for zone in self.cluster.zones:
             assessment = self.assess([f"zone:{zone}"]).for_goal
             names = {state.name for state in assessment.states if state.unprotected}
-            for stranded in assessment.rescheduling.stranded if assessment.rescheduling else ():
-                workload = explain_stranded(stranded.pods)
-                if workload and workload.name in names:
-                    known.setdefault(workload.name, workload)
+            if assessment.rescheduling:
+                for stranded in assessment.rescheduling.stranded:
+                    workload = explain_stranded(stranded.pods)
+                    if workload and workload.name in names:
+                        known.setdefault(workload.name, workload)
             for state in assessment.states:  # a restart takes longer if it needs a new node
                 workload, seconds = known.get(state.name), state.impact.failover_seconds or 0
                 if workload and workload.restart_seconds and workload.restart_seconds < seconds:

@@ -232,7 +232,9 @@ class Workers:
             paths = (f"workload.{name}" for name in _WORKLOAD_SIZE)
             yield from (path for path in paths if is_assumed(assumed, path))
             yield from list_unknown_pool_fields(design, "instance_types")
-        for pool in design.nodes.pools if self._capacity is None else ():
+        if self._capacity is not None:
+            return
+        for pool in design.nodes.pools:
             known = all(map(self._catalog.instance_type, pool.instance_types))
             if pool.kind != PoolKind.FARGATE and not known:
                 yield f"nodes.pools[{pool.name}].instance_types"
@@ -253,12 +255,14 @@ class Workers:
             return RunningGroup(pool, dict.fromkeys(zones, 1), {}, (), True, True, True)
         nodes = count_per_zone(sizes[pool.name], zones)
         deployed = expand_pool(pool, design)
-        spot = {
-            placed.zone: placed.spot
-            for group in (deployed if pool.spot_percent else ())
-            for placed in group.place_nodes(sum(nodes[zone] for zone in group.zones))
-            if placed.spot
-        }
+        spot = {}
+        if pool.spot_percent:
+            spot = {
+                placed.zone: placed.spot
+                for group in deployed
+                for placed in group.place_nodes(sum(nodes[zone] for zone in group.zones))
+                if placed.spot
+            }
         is_node_pool = uses_node_pools(pool, design) or pool.kind == PoolKind.KARPENTER
         return RunningGroup(
             pool,

@@ -1,6 +1,8 @@
 """A model of kube-scheduler: which nodes a pod may use, a lower bound on nodes, and a simulation.
 
 The package does not read designs. ``advisor.plan`` turns a design into pod sets and node templates.
+
+Start with ``placement``. ``eligibility`` decides which nodes a pod may use.
 """
 
 from advisor.scheduling.bounds import count_nodes_at_least, count_pods_per_node

@@ -121,7 +121,7 @@ class GroupLayout:
         self.zones = len(design.placement.zones)
         has_system = adds_system_group or self._needs_system_group(design)
         # The add-ons depend on the node groups, so the existing ones go first.
-        blank = (*[templates.system] * has_system, templates.workers)
+        blank = [templates.system, templates.workers] if has_system else [templates.workers]
         self.design = with_node_groups(design, blank)
         self.pods = collect_cluster_pods(self.design, catalog)
         self.sizer = GroupSizer(self.design, catalog, orders)

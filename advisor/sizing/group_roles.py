@@ -70,23 +70,34 @@ def choose_smallest_sizes(
             floors[pool.name] = max(fewest, len(pool.zones) if production else 1)
     floors |= dict.fromkeys(dedicated, 1)
     floors |= _raise_to_zones_of_replicas(floors, design)
-    for group in design.nodes.pools if must_survive_zone_outage(design) else ():
-        # Some pods must keep running in another AZ, even if the others wait for new nodes.
-        if group.name in node_pools:
-            is_only_home = bool(design.workload.shapes) or not has_static_nodes
-            runs_alone = is_only_home and has_placeholder_pods(group, design)
-        else:
-            runs_alone = not group.spot_percent
-        if group.name in floors and runs_alone and len(pool_zones(group, design)) > 1:
-            floors[group.name] = max(floors[group.name], FEWEST_NODES)
-    if capacity.bounds is not None and must_survive_zone_outage(design):
-        for template in capacity.bounds.templates:
-            if template.group in floors:
-                pod_sets = dedicated.get(template.group) or capacity.bounds.pods.peak
-                held = [pods for pods in pod_sets if count_pods_per_node(pods, template)]
-                spread = count_zones_for_quorum(held, len(template.zones))
-                floors[template.group] = max(floors[template.group], spread)
+    if must_survive_zone_outage(design):
+        for group in design.nodes.pools:
+            # Some pods must keep running in another AZ, even if the others wait for new nodes.
+            if group.name in node_pools:
+                is_only_home = bool(design.workload.shapes) or not has_static_nodes
+                runs_alone = is_only_home and has_placeholder_pods(group, design)
+            else:
+                runs_alone = not group.spot_percent
+            if group.name in floors and runs_alone and len(pool_zones(group, design)) > 1:
+                floors[group.name] = max(floors[group.name], FEWEST_NODES)
+        floors |= _raise_to_quorum_zones(floors, capacity, dedicated)
     return {name: floor for name, floor in floors.items() if name not in keep}
+
+
+def _raise_to_quorum_zones(
+    floors: Mapping[str, int], capacity: ClusterCapacity, dedicated: Mapping[str, Sequence[PodSet]]
+) -> dict[str, int]:
+    """Give each group enough nodes to spread its quorum workloads over the AZs."""
+    raised = dict(floors)
+    if capacity.bounds is None:
+        return raised
+    for template in capacity.bounds.templates:
+        if template.group in raised:
+            pod_sets = dedicated.get(template.group) or capacity.bounds.pods.peak
+            held = [pods for pods in pod_sets if count_pods_per_node(pods, template)]
+            spread = count_zones_for_quorum(held, len(template.zones))
+            raised[template.group] = max(raised[template.group], spread)
+    return raised
 
 
 def _raise_to_zones_of_replicas(floors: Mapping[str, int], design: Design) -> dict[str, int]:

@@ -252,7 +252,10 @@ def _combine_requirements(
     os = next(iter(allow(_OS_LABELS, OperatingSystem)), OperatingSystem.LINUX)
     gpus = shape.gpus > 0 or any(_is_gpu_label(each.key) for each in positive)
     neuron = shape.accelerated or any(r.key.startswith(_NEURON_LABEL_PREFIX) for r in positive)
-    accelerator = "gpu" if gpus else "neuron" if neuron else ""
+    if gpus:
+        accelerator = "gpu"
+    else:
+        accelerator = "neuron" if neuron else ""
     needs_x86 = accelerator or os == OperatingSystem.WINDOWS
     preferred = Architecture.AMD64 if needs_x86 else architecture
     allowed_zones = allow(ZONE_LABELS, zones)
@@ -346,9 +349,12 @@ def _suggest_name(needs: NodeNeeds, general: NodeNeeds) -> str:
     words = [
         key.rpartition("/")[2] if value in ("", "true") else value for key, value in needs.labels
     ]
-    words += (
-        [needs.accelerator] * bool(needs.accelerator) + ["efa"] * needs.efa + ["spot"] * needs.spot
-    )
+    if needs.accelerator:
+        words.append(needs.accelerator)
+    if needs.efa:
+        words.append("efa")
+    if needs.spot:
+        words.append("spot")
     words += _INSTANCE_STORE_WORDS.get(needs.instance_store, ())
     if needs.os != general.os:
         words.append(needs.os.value)

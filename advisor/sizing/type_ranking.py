@@ -113,9 +113,10 @@ class TypeRanking:
         others = with_node_groups(design, (p for p in design.nodes.pools if p.name != self._name))
         self._others_usd = price_node_groups(others, catalog)
         sizes = {pool.name: pool.desired for pool in others.nodes.pools}
+        templates = build_node_templates(design, catalog) if sizes else None
         self._other_nodes = [
             (template, sizes[template.group])
-            for template in (build_node_templates(design, catalog) or () if sizes else ())
+            for template in templates or ()
             if template.group in sizes
         ]
 

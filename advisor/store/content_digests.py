@@ -6,13 +6,13 @@ Folders record these digests. A change to how they are computed makes reformatte
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.model.text import parse_plain_scalar
-from advisor.patterns import LazyPattern
 from advisor.store.files import compute_digest
 
 if TYPE_CHECKING:
@@ -23,21 +23,21 @@ FORMATTED_SUFFIXES: Final = (".yaml", ".yml", ".json", MARKDOWN)
 
 _DIGEST_LENGTH: Final = 32
 _MAX_DEPTH: Final = 100
-_COMMENT: Final = LazyPattern(r"#(.*)")
-_SCALAR_HEADER: Final = LazyPattern(r"(?:[!&]\S*\s+|#.*\s+)*(?:[|>].*)?")
+_COMMENT: Final = re.compile(r"#(.*)")
+_SCALAR_HEADER: Final = re.compile(r"(?:[!&]\S*\s+|#.*\s+)*(?:[|>].*)?")
 """The tag, the anchor and the block indicator, each of which a comment can follow."""
-_TYPED_SCALAR: Final = LazyPattern(
+_TYPED_SCALAR: Final = re.compile(
     r"(?i)y|n|yes|no|on|off|<<|\d{4}-\d\d?-\d\d?(?:[t ].*)?"
     r"|[-+]?(?:\.inf|\.nan|0[box][\da-f_]+|(?:\d[\d_:]*(?:\.[\d_]*)?|\.\d+)(?:e[-+]?\d+)?)"
 )
 """What some YAML version may read as a boolean, a merge key, a number or a date."""
-_MARKDOWN_LAYOUT: Final = LazyPattern(
+_MARKDOWN_LAYOUT: Final = re.compile(
     r"(?m)^ *(?:[-+*]|\d+[.)]) "  # list markers
     r"|^[-|: ]+$"  # the rule below the head of a table
     r"|^(?:`{3,}|~{3,})"
     r"|\\(?=\S)"
 )
-_AUTOLINK: Final = LazyPattern(r"<(https?://[^\s>]+)>")
+_AUTOLINK: Final = re.compile(r"<(https?://[^\s>]+)>")
 
 
 @lru_cache(maxsize=64)  # planning an export asks about each file several times

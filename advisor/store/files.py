@@ -19,7 +19,6 @@ from typing import Final
 
 from advisor.errors import AdvisorError, DocumentError, NotFoundError, StorageError
 from advisor.model.text import MAX_BYTES, MAX_PLAN_BYTES, printable, raise_file_too_large
-from advisor.patterns import LazyPattern
 
 _REASONS: Final = {
     errno.ENOSPC: ("the disk is full", "Free some space and try again."),
@@ -335,10 +334,10 @@ MAX_DESIGN_NAME_LENGTH: Final = 63
 
 # The same form as a design's ``name``, which is valid in AWS, in Kubernetes and as a file name.
 # Uppercase letters would cause collisions on case-insensitive file systems.
-_NAME: Final = LazyPattern(r"[a-z0-9]([a-z0-9-]*[a-z0-9])?")
+_NAME: Final = re.compile(r"[a-z0-9]([a-z0-9-]*[a-z0-9])?")
 
 # Files that Windows opens as devices, whatever their extension.
-_DEVICES: Final = LazyPattern(r"con|prn|aux|nul|(com|lpt)[0-9]")
+_DEVICES: Final = re.compile(r"con|prn|aux|nul|(com|lpt)[0-9]")
 
 
 class InvalidDesignName(AdvisorError):

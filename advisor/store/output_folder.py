@@ -141,10 +141,12 @@ class EditedFilesError(StorageError):
         listing += "".join(f"\n  {printable(name, 200)} (no longer generated)" for name in dropped)
         kept = f"a copy of each file in {COPIES_FOLDER}" if names else "these files"
         hint = f"Choose another folder, or use --overwrite, which keeps {kept}."
+        if dropped:
+            hint += " Then repeat your edits in the new files."
         super().__init__(
             f"Nothing was written to {format_path(folder)}, because it would "
             f"{'replace' if names else 'leave out'} what you wrote or edited in:{listing}",
-            hint=hint + " Then repeat your edits in the new files." * bool(dropped),
+            hint=hint,
         )
         self.names = (*names, *dropped)
 

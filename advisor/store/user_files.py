@@ -73,7 +73,9 @@ def describe_copy(copy: Path) -> str:
 
 def reject_input(path: Path, inputs: Iterable[Path | str]) -> None:
     """Raise ``StorageError`` if writing to ``path`` would replace an input, under any name."""
-    for name in () if is_stream(path) else inputs:
+    if is_stream(path):
+        return
+    for name in inputs:
         with suppress(OSError, ValueError):
             if path.samefile(name):
                 raise StorageError(

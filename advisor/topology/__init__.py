@@ -2,6 +2,8 @@
 
 An edge points from a component to what it needs at run time. The plan's ``depends_on`` describes
 creation order instead, which is often the reverse.
+
+Start with ``build``, and then ``weak_points``.
 """
 
 from __future__ import annotations

@@ -161,8 +161,9 @@ def _add_egress(graph: FailureGraph, cluster: RunningCluster) -> None:
 
 
 def _add_applications_and_data(graph: FailureGraph, cluster: RunningCluster) -> None:
-    calls_out = cluster.design.workload.outbound_gb_month > 0
-    serving, data = ["way-in", "capacity", *(["way-out"] if calls_out else [])], []
+    serving, data = ["way-in", "capacity"], []
+    if cluster.design.workload.outbound_gb_month > 0:
+        serving.append("way-out")
     for application in cluster.applications:
         name = _add_application(graph, application, cluster)
         if application.critical:

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from difflib import get_close_matches
 
 from advisor.errors import AdvisorError
+from advisor.text import join_first
 from advisor.topology.graph import FailureGraph
 
 _SHOWN = 12
@@ -70,8 +71,7 @@ def _unknown_component_error(
     alike = [part.name for part in parts if part.name.partition(":")[0] == kind]
     close = [known[match] for match in get_close_matches(word.lower(), known, n=1, cutoff=0.8)]
     if alike:
-        more = f" and {len(alike) - _SHOWN} more" if len(alike) > _SHOWN else ""
-        hint = f"Components of this type: {', '.join(alike[:_SHOWN])}{more}."
+        hint = f"Components of this type: {join_first(alike, _SHOWN)}."
     else:
         first: dict[str, str] = {}
         for part in parts:

@@ -1,7 +1,8 @@
 """The interactive wizard, which shows design questions alongside cost and downtime.
 
-Textual is imported only by ``run``, so importing this package is cheap. The wizard draws on stderr
-to keep stdout free for an export.
+Start with ``run``, which starts ``application.app``, or with the view in ``screens``. Textual is
+imported only by ``run``, so importing this package is cheap. The wizard draws on stderr to keep
+stdout free for an export.
 """
 
 from __future__ import annotations

@@ -75,7 +75,7 @@ def build_search_index(
         _index_question(each, evaluation.design, catalog, selected_pool)
         for each in list_questions()
     ]
-    rules_by_id = {rule.id: rule for rule in (rules.rules if rules else ())}
+    rules_by_id = {rule.id: rule for rule in rules.rules} if rules else {}
     return SearchIndex(
         (
             *(entry for entry in questions if entry.item.question),

@@ -14,10 +14,10 @@ from advisor import presets
 from advisor.errors import AdvisorError
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.text import printable
-from advisor.report.layout.text import format_count
 from advisor.store.designs import DesignListEntry, DesignStore
 from advisor.store.files import format_path
 from advisor.store.recovery import RecoveredDesign, RecoveryStore
+from advisor.text import format_count
 from advisor.tui import is_served_to_browser
 
 if TYPE_CHECKING:

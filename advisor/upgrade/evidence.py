@@ -113,7 +113,9 @@ def _walk_path(value: Any, rest: Sequence[str], place: Place) -> Iterator[tuple[
         yield place, value
     elif rest[0].startswith("["):
         name = rest[0].strip("[]")
-        for position, element in enumerate(value if isinstance(value, list) else ()):
+        if not isinstance(value, list):
+            return
+        for position, element in enumerate(value):
             if not name or (isinstance(element, Mapping) and element.get("name") == name):
                 yield from _walk_path(element, rest[1:], (*place, position))
     elif isinstance(value, Mapping) and value.get(rest[0]) is not None:

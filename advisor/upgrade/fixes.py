@@ -33,10 +33,8 @@ def build_fix_edits(
             }
         for path, value in fix.set.items():
             made |= {edit.place: edit for edit in _build_set_edits(documents, path, value)}
-    for edit in (
-        build_containerd_migration_edits(documents) if any(p[-1] == "docker" for p in gone) else ()
-    ):
-        made[edit.place] = edit
+    if any(place[-1] == "docker" for place in gone):
+        made |= {edit.place: edit for edit in build_containerd_migration_edits(documents)}
     yield from made.values()
     yield from _build_kops_ami_edits(documents, met, step, catalog)
     for place in _collapse_removals(documents, gone):

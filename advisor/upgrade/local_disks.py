@@ -10,6 +10,7 @@ from advisor.catalog import Catalog
 from advisor.changes import EditFacts, Loss, LossKind, list_losses
 from advisor.changes.losses import describe_condition
 from advisor.model.design import Design
+from advisor.text import capitalize_first
 from advisor.upgrade.inventory import NODE_GROUP_KINDS, Component, ComponentKind, match_pool_name
 
 LEFT_OUT: Final = (
@@ -37,7 +38,7 @@ def find_disk_losses(design: Design, catalog: Catalog) -> dict[str, Loss]:
 
 def describe_disk_loss(loss: Loss, action: str) -> str:
     """Return the text of a manual step. ``action`` says what the steps do with the group."""
-    message = loss.message[0].upper() + loss.message[1:]
+    message = capitalize_first(loss.message)
     return f"{message}. {action} {describe_condition(loss.confirm)}"
 
 

@@ -453,8 +453,10 @@ def _estimate_step_minutes(
         plane = design.control_plane.count * one
         each = float(catalog.limit("upgrade.kops_node_minutes").number)
         old_etcd = rung.end == "1.12" and (design.etcd.version or "2").startswith("2")
-        # The migration from etcd 2 to 3 stops all members at once.
-        away = plane if old_etcd and not rung.stop else one * (design.control_plane.count == 1)
+        if old_etcd and not rung.stop:
+            away = plane  # the migration from etcd 2 to 3 stops all members at once
+        else:
+            away = one if design.control_plane.count == 1 else 0.0
     batches = {p.name: count_rolling_update_batches(p) for p in design.nodes.pools if rung.nodes}
     if rung.catches_up:
         shares = find_lagging_shares(design, inventory, rung.end)

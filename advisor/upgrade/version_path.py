@@ -80,10 +80,11 @@ def plan_kops_hops(
         if each.refuses != network and parse_major_minor(each.kops) >= oldest
     ]
     same = next((each for each in releases if parse_major_minor(each.kops) == oldest), None)
+    bundled_cilium = same.cilium if same else ""
     state = _ComponentVersions(
         minor_version(start),
         _parse_range_end(etcd or (same.etcd_for(start) if same else "")),
-        _parse_range_end(same.cilium if same else "") if cilium else None,
+        _parse_range_end(bundled_cilium) if cilium else None,
     )
     rungs: list[UpgradeHop] = []
     while parse_major_minor(state.minor) < parse_major_minor(end):

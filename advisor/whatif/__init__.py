@@ -1,6 +1,8 @@
 """Explains a failure: the verdict, what recovers automatically and what would help.
 
 Verdicts come from ``advisor.scenarios``, and dependencies from the failure graph.
+
+Start with ``simulation``. ``mitigations`` lists what would help.
 """
 
 from advisor.scenarios.outcomes import ServiceHealth

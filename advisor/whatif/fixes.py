@@ -17,12 +17,12 @@ from advisor.changes import Change, Loss, assess
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.dollars import subtract_rounded
 from advisor.model.sections.shapes import PodShape
 from advisor.plan.capacity.sizing import find_smallest_satisfying
 from advisor.plan.placement.simulation import count_growth_step
 from advisor.scenarios import Outcome, ScenarioResult, ScenarioResults, evaluate_scenarios
 from advisor.scenarios.assessment import Assessment
+from advisor.text import join_words, subtract_rounded
 from advisor.whatif.remedies import Remedy, build_minimum_size_remedy, iter_remedies
 
 Evaluator = Callable[[Design], Evaluation]
@@ -179,7 +179,7 @@ class _Search:
             "data": any(path.endswith(".replicated") for path in changes),
         }
         titles = [remedy.title for remedy in remedies]
-        change = Change(" and ".join(filter(None, [", ".join(titles[:-1]), titles[-1]])), changes)
+        change = Change(join_words(titles), changes)
         after = evaluator(self._apply(changes))
         mitigation = assess_mitigation(change, self._evaluation, after, self._catalog)
         worst = max(_rank(self._trial(after.scenarios)))

@@ -66,8 +66,9 @@ def iter_node_fixes(found: Rescheduling, design: Design, catalog: Catalog) -> It
         grown = grow_for_pending_pods(model, sizes, design, find_pending, preferred=preferred)
         if grown and grown != sizes:
             yield _describe_growth(design, sizes, grown, names, {})
-    needs_storage = any(each.pods.requests.ephemeral for each in stranded)
-    for factor in _ROOT_VOLUME_FACTORS if needs_storage else ():
+    if not any(each.pods.requests.ephemeral for each in stranded):
+        return
+    for factor in _ROOT_VOLUME_FACTORS:
         roots = {
             pool.name: pool.root.size_gib * factor
             for pool in design.nodes.pools

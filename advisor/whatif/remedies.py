@@ -61,7 +61,8 @@ def build_minimum_size_remedy(pool: NodePool, size: int, design: Design) -> Reme
     }
     exceeds_max = size > pool.max
     if not launches_for_pods(pool, design):
-        title = f"a minimum {'and maximum ' * exceeds_max}of {size} nodes in {pool.name}"
+        bounds = "minimum and maximum" if exceeds_max else "minimum"
+        title = f"a {bounds} of {size} nodes in {pool.name}"
         return Remedy(title, changes)
     # A NodePool has no minimum size, and its maximum is assumed if it sets no limits.
     title = f"placeholder pods that keep {size} nodes in NodePool {pool.name}"

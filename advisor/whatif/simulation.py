@@ -131,7 +131,9 @@ def simulate_failure(
     """
     design, cluster = evaluation.design, evaluation.scenarios.cluster
     known = get_incident(incident) if incident else None
-    words = [*fail, *(list_incident_failures(known, design) if known else ())]
+    words = list(fail)
+    if known:
+        words += list_incident_failures(known, design)
     if not words:
         example = f"zone:{design.placement.zones[0]}"
         raise AdvisorError(

@@ -14,11 +14,11 @@ from advisor.inputs import InputOptions
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
 from advisor.model.documents.document import write_design
-from advisor.model.dollars import format_dollar_change
 from advisor.report.layout.screen import Screen
 from advisor.report.summary.comparison_costs import build_cost_rows
 from advisor.report.summary.comparison_explanation import describe_explanations
 from advisor.report.summary.comparison_table import ComparisonTable
+from advisor.text import format_dollar_change
 from advisor.tui.application.app import AdvisorApp
 from advisor.tui.application.startup import prepare_wizard
 from advisor.tui.screens.compare.screen import CompareScreen

@@ -42,7 +42,7 @@ from advisor.__main__ import main
 
 def run(start):
     from advisor.tui.application.app import AdvisorApp
-    from advisor.tui import starting_app
+    from advisor.tui.application import starting_app
 
     def report(wizard, *_):
         loaded = {"pydantic", "advisor.rules", "advisor.catalog"} & set(sys.modules)

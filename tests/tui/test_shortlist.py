@@ -13,11 +13,9 @@ from advisor.actions.new_design import suggest_designs
 from advisor.actions.own_answers import omit_answered_savings
 from advisor.actions.problems import Problem, ProblemKind, iter_problem_lists
 from advisor.model import paths
-from advisor.model.dollars import format_whole_dollars
 from advisor.model.vocabulary import Environment, NetworkAccess, ScenarioId
 from advisor.recommend.answers.applying import get_question
 from advisor.recommend.derivation import nodes
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.new_design import (
     describe_address_fit,
     explain_suggestion,
@@ -25,6 +23,7 @@ from advisor.report.new_design import (
     list_suggestion_notes,
 )
 from advisor.session import Session
+from advisor.text import format_dollars, format_whole_dollars
 from advisor.tui.problems.details import needs_confirmation, render_background, render_change
 from advisor.tui.problems.rows import build_problem_rows
 from advisor.tui.problems.rule_text import render_rule_text

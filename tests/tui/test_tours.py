@@ -85,7 +85,7 @@ async def test_compare_with_variants(start, screens):
         await tour.resize(*SMALL)
         await tour.press("m")
         await tour.press("escape", records=False)
-        assert "scripts that you must" in await pick(tour, "external etcd")
+        assert "booted" in await pick(tour, "external etcd")
         await tour.press("escape", records=False)
         assert "ha-kops with 2 AZs" in await pick(tour, "2 AZs", "one NAT")
     assert tour.text == screens

@@ -162,7 +162,7 @@ def test_the_wizard_paints_before_it_imports_the_recommender() -> None:
     done = subprocess.run(
         [sys.executable, "-c", statement], capture_output=True, text=True, check=True
     )
-    later = ("advice", "criteria", "option_rows", "preferences", "recommender", "verdict")
+    later = ("options", "ranking.preferences", "ranking.verdict", "recommender")
     assert set(done.stdout.split()) & {f"advisor.recommend.{name}" for name in later} == set()
 
 
@@ -176,6 +176,11 @@ def test_the_wizard_recommends_an_answer_without_the_sizer_or_the_file_search() 
     )
     later = (
         *("sizing.group_sizing", "recommend.needs", "changes.assessment"),
-        *("inputs.discovery", "inputs.exported_folder", "model.baseline", "model.comments"),
+        *(
+            "inputs.discovery",
+            "inputs.exported_folder",
+            "model.documents.baseline",
+            "model.documents.comments",
+        ),
     )
     assert set(done.stdout.split()) & {f"advisor.{name}" for name in later} == set()

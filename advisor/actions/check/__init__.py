@@ -1,1 +1,4 @@
-"""The ``check`` command: findings with their locations, and baselines."""
+"""The ``check`` command: findings with their locations, and baselines.
+
+Start with ``cluster``.
+"""

@@ -144,9 +144,11 @@ def locate_field(parsed: ParsedDocument, path: str) -> SourcePosition:
 
     A wildcard (``nodes.pools[].min``) is followed only if the list has exactly one element.
     """
+    if not path:
+        return parsed.where([])
     parts: list[PathPart] = []
     value: Any = parsed.tree
-    for step in paths.parse(path.replace("[]", f"[{_ANY}]")) if path else ():
+    for step in paths.parse(path.replace("[]", f"[{_ANY}]")):
         if isinstance(value, list):
             position = _list_index(value, step)
             if position is None:

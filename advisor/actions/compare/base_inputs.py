@@ -16,6 +16,7 @@ from advisor.inputs.git.revision import make_absolute
 from advisor.inputs.git.revision_folder import RevisionFolder
 from advisor.inputs.manifest_files import list_manifest_paths
 from advisor.inputs.walk import walk_folder
+from advisor.text import join_first
 
 
 class BaseManifests(NamedTuple):
@@ -56,8 +57,7 @@ def describe_shared_files(
         elif is_unversioned or path in shared:
             names.append(name)
     if names := list(dict.fromkeys((*others, *names))):
-        more = f" and {len(names) - 3} more" if len(names) > 3 else ""
-        warnings.append(f"Not in git, so used for both versions: {', '.join(names[:3])}{more}.")
+        warnings.append(f"Not in git, so used for both versions: {join_first(names, 3)}.")
     return warnings
 
 

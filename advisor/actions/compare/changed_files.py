@@ -208,7 +208,9 @@ def _could_matter(path: Path, place: Path, folder: RevisionFolder) -> bool:
 def _list_related_roots(inputs: Sequence[ResolvedInput], folder: RevisionFolder) -> Iterator[Path]:
     """Yield the files of the root modules without a cluster that deal with one, or its network."""
     for resolved in inputs:
-        for root in resolved.repository.other_roots if resolved.repository else ():
+        if not resolved.repository:
+            continue
+        for root in resolved.repository.other_roots:
             if any(_CLUSTER_TERMS.search(file.data) for file in root.files.files):
                 yield from (folder.locate(file.name) for file in root.files.files)
 

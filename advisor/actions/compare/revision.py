@@ -225,13 +225,14 @@ def _add_versions(
 ) -> ClusterChange:
     before, after = (side if isinstance(side, Cluster) else None for side in pair)
     last = after or before
+    warnings = (*after.warnings, *change.warnings) if after else change.warnings
     return replace(
         change,
         before=check(before) if before else None,
         after=check(after) if after else None,
         base_error=folder.hide_in(_explain_missing(pair.before, pair.after, earlier, folder)),
         error=_explain_missing(pair.after, pair.before, current, folder),
-        warnings=tuple(dict.fromkeys((*(after.warnings if after else ()), *change.warnings))),
+        warnings=tuple(dict.fromkeys(warnings)),
         gaps=last.gaps if last else (),
         search_gaps=(*current.gaps, *files.explain_unread_for(pair.clusters)),
         is_ignored=_is_ignored(pair, folder),

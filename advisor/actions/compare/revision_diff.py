@@ -353,6 +353,8 @@ def _build_field_change(
     if path == "name":
         return FieldChange(path, "Cluster name", old, new, update.behavior, _RENAME_REASON)
     decision = decisions.find_decision_by_path(path)
-    title = path if decision is None else f"{decision.title} ({group})" if group else decision.title
+    title = path
+    if decision is not None:
+        title = f"{decision.title} ({group})" if group else decision.title
     reason = decision.one_way if decision and is_irreversible(designs[0], path) else ""
     return FieldChange(path, title, old, new, update.behavior, reason, update.instruction)

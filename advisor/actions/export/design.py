@@ -46,6 +46,7 @@ from advisor.plan.kubernetes_version import describe_expired_version
 from advisor.rules import Finding, Severity
 from advisor.rules.rule import PLACEHOLDER_RULES, Refusal
 from advisor.store.origins import OriginalFileText
+from advisor.text import format_usd
 from advisor.versions import parse_version
 
 _AWS: Final = "aws"
@@ -226,7 +227,7 @@ def export_and_check_design(
 def _describe_estimate(bill: Bill) -> str:
     if not bill.total:
         return ""
-    amount = f"at least ${bill.total:,.2f}" if bill.is_lower_bound else f"${bill.total:,.2f}"
+    amount = f"at least {format_usd(bill.total)}" if bill.is_lower_bound else format_usd(bill.total)
     commitment = ", with the design's commitments" if bill.commitments else ""
     return (
         f"The estimated cost is {amount} a month{commitment}. For the details at current prices, "

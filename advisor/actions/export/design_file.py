@@ -25,6 +25,7 @@ from advisor.store.designs import DesignStore
 from advisor.store.files import compute_digest, format_path
 from advisor.store.output_folder import COPIES_FOLDER, OutputFile, Replace, read_content
 from advisor.store.records import EXPORT_RECORD, read_record, write_record
+from advisor.text import shorten_list
 
 _MAX_LISTED_FIELDS: Final = 15
 _COPIED_FROM: Final = "copied from"
@@ -35,9 +36,7 @@ class FolderEditsError(StorageError):
     """A design from elsewhere would replace edits of the folder's design."""
 
     def __init__(self, folder: Path, target: str, changes: Sequence[str]) -> None:
-        shown = list(changes[:_MAX_LISTED_FIELDS])
-        if hidden := len(changes) - len(shown):
-            shown.append(f"and {hidden} more")
+        shown = shorten_list(changes, _MAX_LISTED_FIELDS)
         file = format_path(folder / DESIGN_FILE)
         super().__init__(
             f"Nothing was written to {format_path(folder)}, because your design would undo edits "

@@ -11,8 +11,8 @@ from advisor.formats.exporting.addon_versions import read_addon_versions
 from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.written_resources import WrittenGroup, WrittenResources, read_written_resources
 from advisor.model.design import Design
-from advisor.model.sentences import join_words
 from advisor.model.text import printable
+from advisor.text import join_words
 from advisor.versions import parse_version
 
 _PLACEHOLDERS: Final = "the placeholder pods that keep spare nodes running"

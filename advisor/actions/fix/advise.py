@@ -322,7 +322,7 @@ def _list_remaining_file_findings(
     edit: VerifiedEdit, repairs: RepairOutcome, warnings: bool
 ) -> tuple[FileFinding, ...]:
     """Return the file errors, and optionally warnings, that ``check`` reports after the edit."""
-    severities = {Severity.ERROR, *([Severity.WARNING] if warnings else [])}
+    severities = {Severity.ERROR, Severity.WARNING} if warnings else {Severity.ERROR}
     listed = [unfixed.finding for unfixed in repairs.left]
     reported = {
         (finding.rule, finding.path, finding.message): finding

@@ -131,9 +131,10 @@ def _explain_blocks(collector: ObjectCollector) -> Iterator[tuple[str, str, str]
             )
         else:
             pods = "only pod" if workload.replicas == 1 else f"{workload.replicas} pods"
+            addition = " and add a replica" if workload.replicas == 1 else ""
             reason = (
                 f"The PDB allows no eviction of the {pods} of {target}. Set maxUnavailable: 1 in "
-                f"place of its current limit{' and add a replica' * (workload.replicas == 1)}."
+                f"place of its current limit{addition}."
             )
         yield from ((workload.namespace, each.name, reason) for each in budgets)
     for namespace, selector, limits in collector.budgets.values():

@@ -18,7 +18,6 @@ from advisor.actions.loading.workload_files import collect_objects
 from advisor.actions.loading.workload_gaps import (
     LOAD_RENDERED,
     describe_patched,
-    join_names,
     list_workload_gaps,
 )
 from advisor.formats.input_files import Role
@@ -36,6 +35,7 @@ from advisor.model.gaps import Gap, GapKind
 from advisor.model.imported.assumed_fields import knowledge
 from advisor.model.text import printable
 from advisor.model.values.position import Position
+from advisor.text import join_first
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
@@ -45,6 +45,7 @@ if TYPE_CHECKING:
     from advisor.model.design import Design
     from advisor.rules import RuleBook
 
+_MAX_NAMED_OBJECTS: Final = 5
 _MAX_NAMED_KINDS: Final = 12
 _NODE_KINDS: Final = ("NodePool", "EC2NodeClass")
 _WORKLOAD_PARTS: Final = (
@@ -136,7 +137,7 @@ class AttachedObjects:
         hint = ". To check that their pods fit, add --load." if self._has_unused_pods() else ""
 
         def describe(limit: int) -> str:
-            parts = (f"{join_names(listed, limit)} ({why})" for why, listed in names.items())
+            parts = (f"{join_first(listed, limit)} ({why})" for why, listed in names.items())
             return printable(f"{heading}: {'; '.join(parts)}{hint}", 1_000)
 
         if not names:
@@ -183,7 +184,12 @@ def attach_objects(
     if unattached:
         remedy = "If they run in it, add them with --load."
         gaps.append(
-            Gap(GapKind.OBJECT, join_names(unattached), "nothing ties them to this cluster", remedy)
+            Gap(
+                GapKind.OBJECT,
+                join_first(unattached, _MAX_NAMED_OBJECTS),
+                "nothing ties them to this cluster",
+                remedy,
+            )
         )
     named = {Path(gap.file).as_posix() for gap in cluster.input.gaps}
     if folder and (skipped := [name for name in folder.skipped if name not in named]):
@@ -191,7 +197,7 @@ def attach_objects(
         gaps.append(
             Gap(
                 GapKind.OBJECT,
-                join_names(skipped),
+                join_first(skipped, _MAX_NAMED_OBJECTS),
                 reason,
                 "Add those that matter with --load.",
             )
@@ -284,8 +290,8 @@ def _describe_unread(inventory: Inventory, workload: WorkloadTotals) -> Iterator
         if (name, reason) not in described:
             names[reason].append(name)
     for reason, listed in names.items():
-        yield Gap(GapKind.OBJECT, join_names(listed), reason, LOAD_RENDERED)
+        yield Gap(GapKind.OBJECT, join_first(listed, _MAX_NAMED_OBJECTS), reason, LOAD_RENDERED)
     yield from describe_patched(inventory)
     if kinds := sorted(inventory.unchecked_kinds):
-        subject = f"objects of kind {join_names(kinds, _MAX_NAMED_KINDS)}"
+        subject = f"objects of kind {join_first(kinds, _MAX_NAMED_KINDS)}"
         yield Gap(GapKind.OBJECT, subject, "no check covers them")

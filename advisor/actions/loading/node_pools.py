@@ -227,8 +227,10 @@ class _GroupPlanner:
         wanted: list[PodSet],
     ) -> _Variant:
         base = self._build_pool(spec, [offers[0][0][1]], wanted)
+        if not self._workloads:
+            return _Variant(spec, wanted, offers, ())
         templates = []
-        for (_, kind), *_ in offers if self._workloads else ():
+        for (_, kind), *_ in offers:
             # Both capacity types stay possible until the pods are known.
             fields = {"instance_types": (kind.name,), "on_demand_base": 1}
             pool = base.model_copy(update={**fields, "architecture": _get_architecture(kind)})

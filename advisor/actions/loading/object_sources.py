@@ -126,7 +126,7 @@ class _FolderIndex:
         self.files = read_repository_files(used)
         # A root in a folder of modules is a module that nothing in the folder calls.
         self._roots = {
-            f"{root.path.as_posix()}/" + f"@{root.environment}" * bool(root.environment): root
+            f"{root.path.as_posix()}/" + (f"@{root.environment}" if root.environment else ""): root
             for root in manifests.roots
             if not self._is_sample(root.path.as_posix())
             and "modules" not in self._split(root.path.as_posix())
@@ -210,9 +210,11 @@ class _FolderIndex:
             for name in named
             for each in self.files[name].inventory.of_kind("EC2NodeClass", "NodeClass")
         }
+        if not classes:
+            return []
         return [
             name
-            for name in (self.unclaimed if classes else ())
+            for name in self.unclaimed
             if name in self.files
             for pool in self.files[name].inventory.of_kind("NodePool")
             if (posixpath.dirname(name), pool.get_text(*NODE_CLASS_NAME)) in classes

@@ -18,16 +18,15 @@ from advisor.formats.import_result import ImportResult
 from advisor.formats.input_files import InputFile
 from advisor.model.design import Design
 from advisor.model.vocabulary import PoolKind, Tool
-from advisor.patterns import LazyPattern
 from advisor.rules import Finding, RuleBook
 from advisor.rules.rule import ANY
 
 _EKS_MODULE: Final = "eks-module"
 _HELM_RELEASE: Final = "helm_release"
 _DESIGN_FIELD: Final = rf"`(?:{'|'.join(Design.model_fields)})\.[a-z_.\[\]]+[`:]"
-_DESIGN_ASIDE: Final = LazyPattern(rf"\s*\((?:design: |(?={_DESIGN_FIELD}))[^()]*\)")
-_SENTENCE_END: Final = LazyPattern(r"(?<=\.)\s+(?=[A-Z])")
-_RENAMED_INPUT: Final = LazyPattern(
+_DESIGN_ASIDE: Final = re.compile(rf"\s*\((?:design: |(?={_DESIGN_FIELD}))[^()]*\)")
+_SENTENCE_END: Final = re.compile(r"(?<=\.)\s+(?=[A-Z])")
+_RENAMED_INPUT: Final = re.compile(
     r"(?<=`)(?:name|addons|enabled_log_types|encryption_config|endpoint_\w+|ip_family"
     r"|kubernetes_version|service_ipv4_cidr|upgrade_policy|zonal_shift_config)(?=[` ])"
 )

@@ -8,7 +8,6 @@ from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import BinaryIO, Final
 
-from advisor.actions.loading.workload_gaps import join_names
 from advisor.errors import NotFoundError, StorageError
 from advisor.formats.objects.documents import ParsedObject
 from advisor.formats.objects.file_names import CHART_NAME, is_kustomization
@@ -34,6 +33,7 @@ from advisor.inputs.manifest_files import read_named_folders
 from advisor.model.text import printable
 from advisor.store.boundary import require_inside
 from advisor.store.files import create_storage_error, format_path
+from advisor.text import join_first
 
 _MAX_NAMED_SOURCES: Final = 3
 _RENDER_TEMPLATES: Final = "Render them, for example with helm template, and load the output too."
@@ -166,5 +166,5 @@ def _describe_rendering(commands: Mapping[str, str]) -> str:
     run = f"Run: {next(iter(commands.values()))} > rendered.yaml"
     if not others:
         return f"Render {first}, and load rendered.yaml in its place. {run}"
-    listed = join_names([first, *others], _MAX_NAMED_SOURCES)
+    listed = join_first([first, *others], _MAX_NAMED_SOURCES)
     return f"Render what the cluster runs ({listed}), and load the output instead. {run}"

@@ -200,7 +200,7 @@ class OpenedCluster:
         self._session.rebase(move)
         self.reading, self._shown = reading, None
         if disputed:
-            paths = (*(self._dispute.paths if self._dispute else ()), *disputed)
+            paths = (*self._dispute.paths, *disputed) if self._dispute else tuple(disputed)
             self._dispute = (
                 earlier._replace(paths=paths) if earlier else _Dispute(paths, base, text)
             )

@@ -31,9 +31,10 @@ def find_catalog_entry(book: RuleBook, rule_id: str, cluster: Cluster | None = N
 
     if check := load_checks().get(wanted.upper()):
         return check
-    for finding in cluster.evaluation.findings.fired if cluster else ():
-        if finding.rule.upper() == wanted.upper():
-            return describe_finding(finding)
+    if cluster:
+        for finding in cluster.evaluation.findings.fired:
+            if finding.rule.upper() == wanted.upper():
+                return describe_finding(finding)
     raise NotFoundError(
         f"Cannot find rule {printable(rule_id)!r}.",
         hint=_suggest_rules(_list_entries(book), wanted),

@@ -8,6 +8,7 @@ from dataclasses import replace
 from advisor.actions.loading.cluster import Cluster
 from advisor.model.text import printable
 from advisor.model.vocabulary import PoolKind
+from advisor.text import pluralize
 from advisor.upgrade.evidence import BreakingChangeEvidence, BreakWithEvidence
 from advisor.upgrade.inventory import (
     VERSION_DEPENDENT_CHARTS,
@@ -54,5 +55,6 @@ def detect_node_pool_breaks(cluster: Cluster) -> list[BreakWithEvidence]:
         do="Select AL2023 or Bottlerocket in the EC2NodeClass, and convert any user data",
         fix=None,
     )
-    subject = f"{'NodePool' if len(names) == 1 else 'NodePools'} {printable(', '.join(names), 200)}"
+    noun = pluralize("NodePool", len(names))
+    subject = f"{noun} {printable(', '.join(names), 200)}"
     return [(change, (BreakingChangeEvidence(subject, None),))]

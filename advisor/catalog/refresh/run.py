@@ -288,7 +288,10 @@ class PriceRefreshRun:
     def _regions(self) -> list[str]:
         anywhere = any(query.everywhere for query in self._options.queries)
         alike = (anywhere and self._options.source) or self._options.eks
-        return [*self._options.regions, *([GLOBAL_REGION] if alike else [])]
+        regions = list(self._options.regions)
+        if alike:
+            regions.append(GLOBAL_REGION)
+        return regions
 
     def _queue_region_tasks(self, region: str) -> None:
         """Queue a region's queries that have no saved result."""

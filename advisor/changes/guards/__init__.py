@@ -1,4 +1,7 @@
-"""The one list of guards. Each examines a transition, and yields what it loses."""
+"""The one list of guards. Each examines a transition, and yields what it loses.
+
+Start with ``list_losses``, and then the module of the subject.
+"""
 
 from __future__ import annotations
 

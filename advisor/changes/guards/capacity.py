@@ -181,7 +181,9 @@ def _describe_lost_capacity(group: GroupChange, transition: Transition) -> list[
     if new is None:
         return ["is removed"]
     if old_type is None or new_type is None:
-        return [f"has {new.desired} nodes instead of {old.desired}"] * (new.desired < old.desired)
+        if new.desired < old.desired:
+            return [f"has {new.desired} nodes instead of {old.desired}"]
+        return []
     facts = []
     old_vcpus, vcpus = old.desired * old_type.vcpus, new.desired * new_type.vcpus
     old_gib, gib = old.desired * old_type.memory_gib, new.desired * new_type.memory_gib

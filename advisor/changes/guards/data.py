@@ -10,6 +10,7 @@ from advisor.changes.transition import GroupChange, Transition
 from advisor.changes.update_behavior import UpdateBehavior, get_update_behavior
 from advisor.model.vocabulary import NODE_POOL_KINDS, Logging
 from advisor.plan.provisioning import takes_etcd_backups
+from advisor.text import pluralize
 
 _NO_AUDIT: Final = "No audit or compliance rule needs older logs."
 
@@ -98,4 +99,4 @@ def _describe_shorter_retention(transition: Transition) -> str:
     if is_unset and before.managed and after.logs and not before.logs:
         return ""  # the period belongs to logs that are only now collected
     is_shorter = old is None or new < old or is_unset
-    return f"{new} day{'s' * (new != 1)}" if is_shorter else ""
+    return f"{new} {pluralize('day', new)}" if is_shorter else ""

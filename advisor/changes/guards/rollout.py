@@ -14,6 +14,7 @@ from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import EtcdTopology, ImageFamily, ImdsTokens, PoolKind, Tool
 from advisor.scheduling.eligibility import iter_label_requirements
+from advisor.text import join_words
 from advisor.versions import parse_major_minor
 
 _MAX_NAMES: Final = 5
@@ -31,9 +32,11 @@ def find_groups_deleted_first(transition: Transition) -> Iterator[Loss]:
 def find_groups_selected_by_name(transition: Transition) -> Iterator[Loss]:
     """Pods that select a node group by its name stay Pending once it has another."""
     renamed = [group.name for group in transition.groups if _is_renamed(group, transition)]
+    if not renamed:
+        return
     selected = {
         value
-        for shape in (transition.before.workload.shapes if renamed else ())
+        for shape in transition.before.workload.shapes
         for requirement in iter_label_requirements(shape)
         if "nodegroup" in requirement.key
         for value in requirement.values
@@ -266,7 +269,4 @@ def find_timeouts(transition: Transition) -> Iterator[Loss]:
 
 
 def _join_names(names: Sequence[str]) -> str:
-    shown = list(names[:_MAX_NAMES])
-    if len(names) > _MAX_NAMES:
-        shown.append(f"{len(names) - _MAX_NAMES} more")
-    return " and ".join(filter(None, (", ".join(shown[:-1]), shown[-1])))
+    return join_words(names, limit=_MAX_NAMES)

@@ -1,4 +1,7 @@
-"""Classifies how each tool applies a change to a running cluster. See docs/methods/changes.md."""
+"""Classifies how each tool applies a change to a running cluster. See docs/methods/changes.md.
+
+Start with ``classification``, which reads ``data/update_behavior.yaml``.
+"""
 
 from advisor.changes.update_behavior.added_zones import keep_control_plane_zones
 from advisor.changes.update_behavior.classification import (

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Final
 
 from advisor.changes.update_behavior.conditions import CONDITIONS, ChangedField
@@ -14,9 +15,8 @@ from advisor.changes.update_behavior.table import UpdateRow, list_rows
 from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.sections.infrastructure import NodePool
-from advisor.patterns import LazyPattern
 
-_GROUP_PATH: Final = LazyPattern(r"nodes\.pools(?:\[([^\]]+)\]\.?(.*))?")
+_GROUP_PATH: Final = re.compile(r"nodes\.pools(?:\[([^\]]+)\]\.?(.*))?")
 _BEHAVIORS: Final = {
     "in place": UpdateBehavior.IN_PLACE,
     "rolls": UpdateBehavior.ROLLS,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any, Final
 
@@ -10,7 +11,6 @@ from advisor.changes.update_behavior.conditions import TOOLS_THAT_REPLACE_MEMBER
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import EksAuthMode, PoolKind, Tool
-from advisor.patterns import LazyPattern
 from advisor.versions import minor_version
 
 AUTH_MODE: Final = "identity.eks_auth_mode"
@@ -19,7 +19,7 @@ AUTH_MODE_MIGRATION_REASON: Final = (
     "access entry for each entry of the aws-auth ConfigMap, and then switch to API"
 )
 
-_NODE_GROUP_FIELD_PATH: Final = LazyPattern(r"nodes\.pools\[([^\]]+)\]\.?(\w*)")
+_NODE_GROUP_FIELD_PATH: Final = re.compile(r"nodes\.pools\[([^\]]+)\]\.?(\w*)")
 _CIDR_FIELDS: Final = frozenset(
     {"network.vpc_cidr", "network.pod_cidr", "network.service_cidr", "network.non_masquerade_cidr"}
 )

@@ -29,6 +29,7 @@ from advisor.cli.scheduling import describe_scheduling, has_pending_pods, schedu
 from advisor.errors import ExitCode, NotFoundError
 from advisor.model.text import printable
 from advisor.report.layout.details import append_details
+from advisor.text import format_count
 
 if TYPE_CHECKING:
     from advisor.actions.explore import ExplorationResult
@@ -159,7 +160,6 @@ def _save_design(
     cluster: api.Cluster, result: ExplorationResult, number: int, output: str | None
 ) -> None:
     from advisor.actions.explore import save_variant
-    from advisor.report.layout.text import format_count
     from advisor.store.designs import DesignStore
 
     variants = result.designs
@@ -182,7 +182,6 @@ def _describe_shortfall(cluster: api.Cluster) -> str:
     """Say if the design that the alternatives are compared with is too small for the pods."""
     from advisor.model.queries.node_platforms import uses_karpenter
     from advisor.plan.placement.simulation import simulate_design
-    from advisor.report.layout.text import format_count
 
     if has_pending_pods(cluster):
         return describe_scheduling(cluster)

@@ -39,7 +39,7 @@ from advisor.cli.output_formats import choose_format
 from advisor.cli.scheduling import scheduling_data
 from advisor.errors import AdvisorError, ExitCode
 from advisor.report.layout.details import append_details
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 
 if TYPE_CHECKING:
     from advisor.actions.loading.cluster import UnreadableCluster

@@ -35,7 +35,7 @@ from advisor.cli.output import (
     write_json,
 )
 from advisor.errors import ExitCode
-from advisor.report.layout.text import capitalize_first
+from advisor.text import capitalize_first
 
 if TYPE_CHECKING:
     from advisor.actions.fix.design import FixResult
@@ -179,7 +179,9 @@ def _print_fixes(result: FixResult, *, to_stderr: bool) -> None:
             lines += screen.wrap(f"Required scenario {scenarios.describe_requirement(required)}.")
     view = repairs.RepairView(detect_screen(stderr=to_stderr))
     blocks = list(repairs.format_repairs(result.repairs, view))
-    print_status("\n".join(lines) + "\n" * bool(blocks))
+    if blocks:
+        lines.append("")
+    print_status("\n".join(lines))
     if blocks:
         click.echo(join_blocks(*blocks), nl=False, err=to_stderr)
 

@@ -24,7 +24,7 @@ from advisor.cli.output import (
 )
 from advisor.errors import ExitCode
 from advisor.report.layout.screen import join_blocks
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 
 if TYPE_CHECKING:
     from advisor.actions.rules.examples import RuleTestResult

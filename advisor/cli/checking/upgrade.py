@@ -36,7 +36,7 @@ from advisor.cli.output import (
     write_json,
 )
 from advisor.errors import ExitCode
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 
 
 @click.command("upgrade", short_help="Plan a Kubernetes version upgrade.")
@@ -132,7 +132,8 @@ def upgrade(
     With --load, your manifests are scanned for removed APIs and for PDBs that block a drain. Render
     Helm charts first.
 
-    Exits with 1 if manual changes are required before the first step.
+    Exits with 1 if manual changes are required before the first step, if a step cannot be written,
+    or if part of a running cluster could not be read.
     """
     common = replace(common, manifests=(*common.manifests, *former_load))
     _reject_option_conflicts(output_format, calendar=calendar, step=step, in_place=in_place)

@@ -1,4 +1,7 @@
-"""Serve the wizard at a secret URL, with one wizard process per browser session."""
+"""Serve the wizard at a secret URL, with one wizard process per browser session.
+
+Start with ``serve_forever``.
+"""
 
 from __future__ import annotations
 

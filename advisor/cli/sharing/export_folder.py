@@ -20,8 +20,8 @@ from advisor.report.changes.export_changes import format_apply_steps, format_cha
 from advisor.report.changes.notice import build_folder_notice, format_notice
 from advisor.report.export import ExportView, format_folder_export, format_placeholders
 from advisor.report.layout.screen import Screen, Style, join_blocks
-from advisor.report.layout.text import format_count
 from advisor.store.files import format_path, read_destination
+from advisor.text import format_count
 
 
 def write_folder(

@@ -57,7 +57,9 @@ def render_record(
     from advisor.report.summary.cluster_heading import summarize_scheduling
 
     context = cluster.context
-    warnings = (*cluster.warnings, *(against.warnings if against else ()))
+    warnings = tuple(cluster.warnings)
+    if against:
+        warnings += tuple(against.warnings)
     bench = RecordContext(
         context.catalog,
         context.parameters,

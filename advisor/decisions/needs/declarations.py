@@ -39,6 +39,7 @@ from advisor.model.vocabulary import (
     Tool,
     ZoneLossCapacity,
 )
+from advisor.text import pluralize
 
 DEFAULT_PEAK_FACTOR: Final[float] = Workload.model_fields["peak_factor"].default
 _ALL_WEEK: Final[int] = Workload.model_fields["hours_per_week"].default
@@ -335,7 +336,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         question=Question("gpus", "GPUs", _GPU_WHY),
         settings=stated_pods.follow("gpus"),
         test=stated_pods.check_gpus,
-        summary=lambda count: f"{count:,} GPU{'' if count == 1 else 's'}",
+        summary=lambda count: f"{count:,} {pluralize('GPU', count)}",
         is_in_manifests=True,
     ),
     Need(
@@ -363,7 +364,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         question=Question("gpus-per-pod", "GPUs of each pod", _GPU_WHY),
         settings=stated_pods.follow("gpus_per_pod"),
         test=stated_pods.check_gpus_per_pod,
-        summary=lambda count: f"{count} GPU{'' if count == 1 else 's'} per pod",
+        summary=lambda count: f"{count} {pluralize('GPU', count)} per pod",
         is_in_manifests=True,
     ),
     Need(
@@ -391,7 +392,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         path="goals.local_disk_pods",
         question=Question("local-disk-pods", "Pods with local disk", _DISK_WHY),
         settings=stated_pods.follow("local_disk_pods"),
-        summary=lambda count: f"{count:,} pod{'' if count == 1 else 's'} with local disk",
+        summary=lambda count: f"{count:,} {pluralize('pod', count)} with local disk",
         is_in_manifests=True,
     ),
     Need(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import Any, Final
 
 from advisor.decisions.conditions import (
     has_private_nodes,
@@ -59,14 +59,15 @@ def build_no_nat_patch(design: Design) -> Patch:
         more = (*more, "sqs")
     if design.storage.efs:
         more = (*more, "elasticfilesystem")
+    patch: dict[str, Any] = {}
     # Without NAT, eksctl creates no public subnets for an internet-facing load balancer.
-    isolated = design.provisioner.tool == Tool.EKSCTL and not design.network.vpc_id
-    return {
-        **({"load_balancing.scheme": "internal"} if isolated else {}),
-        "network.nat.gateway_id": None,
-        **({"security.image_mirror": True} if has_private_nodes(design) else {}),
-        "network.endpoints": merge_unique(design.network.endpoints, more),
-    }
+    if design.provisioner.tool == Tool.EKSCTL and not design.network.vpc_id:
+        patch["load_balancing.scheme"] = "internal"
+    patch["network.nat.gateway_id"] = None
+    if has_private_nodes(design):
+        patch["security.image_mirror"] = True
+    patch["network.endpoints"] = merge_unique(design.network.endpoints, more)
+    return patch
 
 
 def build_private_subnets_patch(design: Design) -> Patch:

@@ -36,9 +36,10 @@ def _build_spot_percent_patch(design: Design, percent: Value, pool: NodePool | N
         return {}
     base = pool.on_demand_base if percent else 0
     after = pool.model_copy(update={"spot_percent": percent, "on_demand_base": base})
-    return _adapt_to_spot_mix(
-        design, after, {"on_demand_base": base, **({"warm_pool": 0} if percent else {})}
-    )
+    changes = {"on_demand_base": base}
+    if percent:
+        changes["warm_pool"] = 0
+    return _adapt_to_spot_mix(design, after, changes)
 
 
 def _build_on_demand_base_patch(design: Design, base: Value, pool: NodePool | None) -> Patch:

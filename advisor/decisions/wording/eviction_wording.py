@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from advisor.model.design import Design, Workload
@@ -21,6 +21,7 @@ from advisor.model.vocabulary import (
     EvictionEffect,
     WorkloadKind,
 )
+from advisor.text import format_remainder, join_words, pluralize
 
 _JOB_KINDS: Final = ("Job", "CronJob")
 _NAMES: Final = {
@@ -44,7 +45,7 @@ def explain_eviction_settings(design: Design) -> str:
     ]
     is_annotated = are_jobs_annotated(design.workload, engine)
     if len(pools) > 1:
-        lead = f"You run {names}, so NodePools {_join(pools)} consolidate only empty nodes."
+        lead = f"You run {names}, so NodePools {join_words(pools)} consolidate only empty nodes."
     elif pools:
         lead = f"You run {names}, so NodePool {pools[0]} consolidates only empty nodes."
     elif is_annotated and kinds <= {WorkloadKind.SERVICES, WorkloadKind.JOBS}:
@@ -67,11 +68,11 @@ def explain_eviction_settings(design: Design) -> str:
 
 def describe_kept_disruption(workload: Workload, pools: Sequence[str], reference: str) -> str:
     """Offer the settings that manifests call for to a stored design, which keeps its own."""
-    names = _join(f'"{name}"' for name in pools)
+    names = join_words([f'"{name}"' for name in pools])
     answer = ",".join(workload.runs) or WorkloadKind.SERVICES
     return (
         f"The manifests have {_name_kinds(workload) or 'only services'}, but the design keeps the "
-        f"disruption settings of NodePool{'s' * (len(pools) > 1)} {names}. To change them, run: "
+        f"disruption settings of {pluralize('NodePool', len(pools))} {names}. To change them, run: "
         f"k8s-advisor ask {quote_shell_word(reference)} --answer runs={answer} --no-input"
     )
 
@@ -81,7 +82,7 @@ def _name_kinds(workload: Workload) -> str:
     if _has_only_protected_pods(workload):
         names[WorkloadKind.JOBS] = "pods that must not be evicted"
     kinds = list_kinds(workload)
-    return _join([name for kind, name in names.items() if kind in kinds])
+    return join_words([name for kind, name in names.items() if kind in kinds])
 
 
 def _has_only_protected_pods(workload: Workload) -> bool:
@@ -95,7 +96,7 @@ def describe_spot_selection(workload: Workload) -> str:
     shapes = [s for s in workload.shapes if s.kind != "DaemonSet" and selects_spot_nodes(s)]
     if not shapes:
         return ""
-    return f"{_name_shapes(shapes)} select{'' if shapes[1:] else 's'} Spot."
+    return f"{_name_shapes(shapes)} {pluralize('selects', len(shapes), 'select')} Spot."
 
 
 def describe_spot_interruption(design: Design) -> str:
@@ -112,7 +113,7 @@ def describe_spot_interruption(design: Design) -> str:
         losses.append("an inference replica is down until another GPU node has loaded its model")
     if not losses:
         return ""
-    return f"When EC2 reclaims a Spot node, at 2 minutes' notice, {_join(losses)}."
+    return f"When EC2 reclaims a Spot node, at 2 minutes' notice, {join_words(losses)}."
 
 
 def _list_job_losses(workload: Workload) -> Iterator[str]:
@@ -127,10 +128,5 @@ def _list_job_losses(workload: Workload) -> Iterator[str]:
 
 
 def _name_shapes(shapes: Sequence[PodShape]) -> str:
-    more = f" and {len(shapes) - 1:,} more" if shapes[1:] else ""
+    more = format_remainder(len(shapes) - 1)
     return f"{printable(shapes[0].name, 200)}{more}"
-
-
-def _join(texts: Iterable[str]) -> str:
-    *others, last = list(texts) or [""]
-    return f"{', '.join(others)} and {last}" if others else last

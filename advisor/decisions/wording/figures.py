@@ -12,6 +12,7 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design
+from advisor.text import format_usd, format_whole_dollars
 
 _PLACEHOLDER: Final = re.compile(r"\{([a-z0-9_]+)\}")
 _HOURS_PER_MONTH: Final = 730
@@ -73,5 +74,5 @@ def fill_prices(text: str, region: str, catalog: Catalog) -> str:
 
 def _format_usd(amount: Decimal) -> str:
     if amount >= _CENTS_BELOW_USD or amount == round(amount):
-        return f"${amount:,.0f}"
-    return f"${amount:.2f}" if amount >= 1 or amount == round(amount, 2) else f"${amount:.3f}"
+        return format_whole_dollars(amount)
+    return format_usd(amount, places=2 if amount >= 1 or amount == round(amount, 2) else 3)

@@ -104,7 +104,9 @@ class PropertyValue:
 
     def items(self) -> Iterator[PropertyValue]:
         """Yield the elements of a list, skipping ``AWS::NoValue``."""
-        for position, value in enumerate(self.value if isinstance(self.value, list) else ()):
+        if not isinstance(self.value, list):
+            return
+        for position, value in enumerate(self.value):
             element = self._resolve_child(position, value)
             if element.value is not None:
                 if isinstance(element.value, list) and not isinstance(value, list):
@@ -114,7 +116,9 @@ class PropertyValue:
 
     def entries(self) -> Iterator[tuple[str, PropertyValue]]:
         """Yield the keys and values of a mapping, skipping missing values."""
-        for key in self.value if isinstance(self.value, dict) else ():
+        if not isinstance(self.value, dict):
+            return
+        for key in self.value:
             child = self._child(key)
             if child:
                 yield key, child

@@ -118,7 +118,9 @@ class AwsResources:
     def _parse_resources(self) -> Iterator[AwsResource]:
         for number, document in enumerate(self.documents):
             section = document.get("Resources")
-            for name, tree in (section if isinstance(section, dict) else {}).items():
+            if not isinstance(section, dict):
+                continue
+            for name, tree in section.items():
                 if not isinstance(tree, dict) or not isinstance(tree.get("Type"), str):
                     continue
                 place: Place = (number, "Resources", name, "Properties")

@@ -293,7 +293,8 @@ def _build_instance_policies(
 def _split_by_length(statements: Sequence[dict[str, Any]]) -> list[list[dict[str, Any]]]:
     parts: list[list[dict[str, Any]]] = []
     for statement in statements:
-        longer = build_policy_document([*(parts[-1] if parts else ()), statement])
+        last = parts[-1] if parts else []
+        longer = build_policy_document([*last, statement])
         if not parts or len(json.dumps(longer, separators=(",", ":"))) > MAX_MANAGED_POLICY_LENGTH:
             parts.append([])
         parts[-1].append(statement)

@@ -81,9 +81,10 @@ def _list_volume_settings(deployment: Deployment) -> Iterator[str]:
     else:
         driver = "ebs.csi.aws.com"
         tags |= {"ebs.csi.aws.com/cluster": "true", "KubernetesCluster": cluster}
+    skipped = [SMOKE_NAMESPACE]
     # The standby's own Prometheus has a claim with the same name as the primary's.
-    prometheus = deployment.installation.get("kube-prometheus-stack")
-    skipped = [SMOKE_NAMESPACE, *([prometheus.namespace] if prometheus else [])]
+    if prometheus := deployment.installation.get("kube-prometheus-stack"):
+        skipped.append(prometheus.namespace)
     yield from format_assignments(
         DRIVER=driver,
         STORAGE_CLASS=design.storage.default_class or "",

@@ -201,7 +201,8 @@ def _render_files(deployment: Deployment, regions: Mapping[str, Export]) -> Iter
     yield render_smoke_objects(deployment)
     yield from render_addon_files(deployment)
     yield from _render_stacks(deployment)
-    yield from deployment.network_step.files if deployment.network_step else ()
+    if deployment.network_step:
+        yield from deployment.network_step.files
     for region, export in regions.items():
         for file in list_files_with_readme(export):
             yield replace(file, name=f"{REGIONS_FOLDER}{region}/{file.name}")

@@ -202,7 +202,7 @@ def _removes_retired_addons(deployment: Deployment) -> bool:
 def _list_aws_commands(deployment: Deployment) -> Iterator[str | Call]:
     stack = addon_stack.build_addon_stack(deployment)
     known = addon_stack.list_parameters(deployment.design)
-    parameters = {name: known[name].lookup for name in (stack.asked() if stack else ())}
+    parameters = {name: known[name].lookup for name in stack.asked()} if stack else {}
     yield from list_completion_commands(deployment)
     if deployment.oidc_location:
         yield call_program("upload_oidc_documents", deployment.oidc_location)

@@ -95,8 +95,10 @@ def list_network_checks(deployment: Deployment) -> Iterator[Call]:
         yield call_program("check_vpc", design.network.vpc_id)
     else:
         yield call_program("find_vpc", next(s.id for s in design.network.subnets if s.id))
-    added = _list_owner_resources(deployment)
-    yield call_program("check_vpc_owner", *([", ".join(added)] if added else ()))
+    if added := _list_owner_resources(deployment):
+        yield call_program("check_vpc_owner", ", ".join(added))
+    else:
+        yield call_program("check_vpc_owner")
     if _needs_unlisted_public_subnets(design):
         yield call_program("check_unlisted_subnets", _ROLE_TAGS[Scheme.PUBLIC])
     for tag, ids in _map_load_balancer_subnets(design).items():

@@ -97,7 +97,8 @@ def _encrypt_log_groups(design: Design, groups: list[str]) -> Iterator[str | Cal
     days = round_up_log_retention(design)
     yield _format_lookup(design, LOG_KEY_ARN)
     for group in groups:
-        yield call_program("encrypt_log_group", group, *([str(days)] if days else []))
+        call = call_program("encrypt_log_group", group)
+        yield call.extend(str(days)) if days else call
 
 
 def list_reset_commands(dropped: DroppedProtections) -> Iterator[str | Call]:

@@ -37,6 +37,7 @@ from advisor.formats.steps.scripts import APPLY_SCRIPT
 from advisor.formats.steps.step import Prose, Step
 from advisor.model.queries.team_addons import list_team_addons
 from advisor.model.vocabulary import IngressController, Tool
+from advisor.text import join_words
 
 _TOOL_TITLES = {
     "aws": "the AWS CLI",
@@ -95,7 +96,8 @@ def _describe_script(deployment: Deployment, own: TargetInstructions) -> Iterato
     yield CREATE_HEADING
     yield from _describe_needs(deployment)
     yield from own.needs
-    yield from deployment.network_step.explanation if deployment.network_step else ()
+    if deployment.network_step:
+        yield from deployment.network_step.explanation
     for note in describe_private_endpoint(deployment.design):
         yield f"{APPLY_SCRIPT} stops where it cannot reach the cluster. {note}"
     yield from _describe_alerts(deployment)
@@ -115,7 +117,7 @@ def _describe_script(deployment: Deployment, own: TargetInstructions) -> Iterato
         f"{APPLY_SCRIPT} records finished edits and deletions in the ConfigMap "
         "kube-system/k8s-advisor-steps, so that it does not repeat them. Until a creation has "
         f"finished, it keeps the SSM parameter {_name_mark(deployment)}. That needs "
-        f"{_join_words(_list_mark_permissions(deployment))}."
+        f"{join_words(_list_mark_permissions(deployment))}."
     )
 
 
@@ -207,7 +209,7 @@ def build_teardown(deployment: Deployment, delete: Sequence[str]) -> tuple[str, 
     if deployment.oidc_location:
         kept.append("the IAM OIDC provider")
     if kept:
-        lines.append(f"Kept until you delete them: {_join_words(kept)}.")
+        lines.append(f"Kept until you delete them: {join_words(kept)}.")
     if backups.build_backup_stack(deployment):
         stack = backups.get_backup_stack_name(design)
         lines.append(f"To stop the backups, delete the CloudFormation stack {stack}.")
@@ -243,19 +245,19 @@ def _name_placeholder(placeholder: Placeholder) -> str:
 def _describe_needs(deployment: Deployment) -> Iterator[str]:
     yield from filter(None, _MIRROR_INSTRUCTIONS[deployment.distribution](deployment.design))
     if images := list_mirrored_smoke_images(deployment):
-        yield f"For the smoke test, copy {_join_words(images)} to your mirror."
+        yield f"For the smoke test, copy {join_words(images)} to your mirror."
     tools = [
         f"{_TOOL_TITLES.get(tool, tool).replace('|', ' or ')} {minimum}+"
         for tool, minimum in account_scripts.list_required_tools(deployment).items()
     ]
     if account_scripts.needs_curl(deployment):
         tools.append("curl")
-    yield f"You need {_join_words(tools)}."
+    yield f"You need {join_words(tools)}."
 
 
 def _describe_preparation(deployment: Deployment) -> Iterator[str]:
     lasting = account_scripts.list_lasting_resources(deployment)
-    creates = f" {account_scripts.PREPARE} creates {_join_words(lasting)}." if lasting else ""
+    creates = f" {account_scripts.PREPARE} creates {join_words(lasting)}." if lasting else ""
     yield f"{account_scripts.PREFLIGHT} changes nothing.{creates}"
     for bucket in (each for each in deployment.buckets if each.is_public):
         files = "the cluster's OIDC keys" if bucket.holds_oidc_keys else "the checksums of files"
@@ -292,7 +294,7 @@ def _describe_addons(deployment: Deployment) -> Iterator[str]:
     if titles := [
         each.title for each in deployment.addons if each.chart or each.after or each.urls
     ]:
-        yield f"{INSTALL} sets up {_join_words(titles)}."
+        yield f"{INSTALL} sets up {join_words(titles)}."
     if charted := next((each for each in deployment.addons if _takes_overrides(each)), None):
         yield (
             f"To change an add-on's Helm values, put yours in a file such as "
@@ -301,7 +303,7 @@ def _describe_addons(deployment: Deployment) -> Iterator[str]:
         )
     if provided := list_team_addons(deployment.design):
         yield (
-            f"Your team provides {_join_words(provided)}. The export installs nothing for "
+            f"Your team provides {join_words(provided)}. The export installs nothing for "
             f"{'them' if provided[1:] else 'it'}."
         )
 
@@ -351,8 +353,4 @@ def _describe_istio_upgrade(deployment: Deployment) -> Iterator[str]:
 
 
 def _describe_smoke_test(deployment: Deployment) -> str:
-    return f"{SMOKE} checks {_join_words(list_smoke_checks(deployment))}."
-
-
-def _join_words(words: Sequence[str]) -> str:
-    return " and ".join(filter(None, (", ".join(words[:-1]), *words[-1:])))
+    return f"{SMOKE} checks {join_words(list_smoke_checks(deployment))}."

@@ -86,9 +86,11 @@ def list_mirrored_smoke_images(deployment: Deployment) -> list[str]:
     if not prefix:
         return []
     ingress = _find_ingress(deployment)
+    if not ingress:
+        return [_IMAGE]
     example_images = [
         container["image"].removeprefix(prefix)
-        for example in (ingress.examples if ingress else ())
+        for example in ingress.examples
         if example["kind"] == "Deployment"
         for container in example["spec"]["template"]["spec"]["containers"]
     ]

@@ -8,7 +8,7 @@ from typing import Final, NamedTuple
 
 from advisor.formats.aws.network_stack_names import ENDPOINTS_FILE, NETWORK_STACK_FILE
 from advisor.formats.aws.writing.network.stack_network import get_network_stack_name
-from advisor.formats.aws.writing.stacks import steps as stack_steps
+from advisor.formats.aws.writing.stacks import steps
 from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.bundle import protection_stacks
 from advisor.formats.bundle.addon_stack import ADDON_STACK_FILE, get_addon_stack_name
@@ -65,7 +65,7 @@ def delete_retired_stacks(deployment: Deployment, history: History) -> Iterator[
     for role, stack in _list_stacks(deployment).items():
         if stack.is_kept or role not in retired:
             continue
-        deployed = stack_steps.Stack(stack.name, ("--region", design.placement.region))
+        deployed = steps.Stack(stack.name, ("--region", design.placement.region))
         step = deployed.plan_deletion(Resource(_STACK, role))
         detachment = detach_web_acl(design) if role == _WEB_ACL else ()
         yield replace(step, parts=[*detachment, *step.parts])

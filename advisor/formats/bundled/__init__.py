@@ -2,6 +2,8 @@
 
 These classes live outside the tools' packages so that detecting a format imports no reader or
 exporter.
+
+Start with ``FORMATS``.
 """
 
 from typing import Final

@@ -3,6 +3,8 @@
 The manifests target CAPA 2.13, which is built on Cluster API 1.13. The pitfalls they avoid come
 from the webhook and controller sources of CAPA 2.11.1 and Cluster API 1.11.1. They are validated
 against the webhooks of CAPA 2.13.0 and Cluster API 1.13.6.
+
+Start with ``export``. ``reading`` imports manifests, and ``patch`` edits them.
 """
 
 from __future__ import annotations

@@ -240,8 +240,7 @@ def _build_identity_coverage(draft: CapaDraft) -> CoverageTable:
     # CAPA fails on an entry that it did not create, and removes the groups that it does not list
     # (pkg/cloud/services/eks/accessentry.go). So the entries stay with the user.
     roles = build_manual_role_coverage("with an EKS access entry", has_bindings=True)
-    return {
-        **(roles if managed else {}),
+    coverage: CoverageTable = {
         "identity.authentication": lambda field: _assess_user_authentication(field, draft),
         "identity.authorization": only_when(
             lambda way: way != Authorization.RBAC,
@@ -273,6 +272,7 @@ def _build_identity_coverage(draft: CapaDraft) -> CoverageTable:
             else _assess_self_hosted_oidc_issuer(draft),
         ),
     }
+    return {**roles, **coverage} if managed else coverage
 
 
 def _assess_self_hosted_oidc_issuer(draft: CapaDraft) -> Verdict:

@@ -259,7 +259,10 @@ def _build_cni_option_coverage(draft: CapaDraft) -> CoverageTable:
         "cluster"
     )
     on_eks = addon if is_eks(design) else by_hand
-    prefixes = of_amazon if amazon else (NO_ADDON if cni == Cni.CILIUM_ENI else other)
+    if amazon:
+        prefixes = of_amazon
+    else:
+        prefixes = NO_ADDON if cni == Cni.CILIUM_ENI else other
     if uses_ipv6(design) and amazon:
         prefixes = INFORMS
     if uses_ipv6(design) and cni == Cni.CILIUM_ENI and not is_eks(design):

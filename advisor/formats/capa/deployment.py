@@ -145,7 +145,9 @@ def describe_deployment(draft: CapaDraft) -> Deployment:
     )
     if not is_eks(design):
         location = self_managed.get_oidc_s3_location(draft) or ""
-        buckets = (*_list_etcd_buckets(draft), *(list_oidc_buckets(design) if location else ()))
+        buckets = tuple(_list_etcd_buckets(draft))
+        if location:
+            buckets += tuple(list_oidc_buckets(design))
         return replace(common, buckets=buckets, oidc_location=location)
     return replace(
         common,

@@ -270,7 +270,7 @@ def build_api_ingress_rules(draft: CapaDraft) -> Any:
     """Build the API load balancer's ingress rules. Cluster nodes are always allowed."""
     endpoint = draft.design.control_plane.endpoint
     inside = list_private_api_cidrs(draft.design)
-    ranges = deduplicate([*(endpoint.public_cidrs if endpoint.public else ()), *inside])
+    ranges = deduplicate([*endpoint.public_cidrs, *inside] if endpoint.public else inside)
     four = [each for each in ranges if ip_network(each).version == 4]
     six = [each for each in ranges if ip_network(each).version == 6]
     rule = drop_none_values(

@@ -63,7 +63,9 @@ def split_into_named_groups(draft: CapaDraft, pool: NodePool) -> Iterator[Export
         for part in _split_group_for_export_kind(group, kind)
     )
     for index, group in enumerate(group for group in groups if group.max):
-        name = [pool.name, *(group.zones if zonal and len(group.zones) == 1 else ())]
+        name = [pool.name]
+        if zonal and len(group.zones) == 1:
+            name += group.zones
         if (
             kind != NodeGroupExportKind.POOL
             and group.spot_percent

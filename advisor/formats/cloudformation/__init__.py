@@ -2,6 +2,8 @@
 
 Designs with a managed control plane use the ``eks`` subpackage; all others use ``self_managed``.
 Both share ``network``.
+
+Start with ``export``. ``reading`` imports templates, and ``patch`` edits them.
 """
 
 from __future__ import annotations

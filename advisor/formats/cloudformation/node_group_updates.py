@@ -70,7 +70,9 @@ def _list_node_groups(
 
 def _find_blocked_fields(properties: Tree, fields: Sequence[str]) -> tuple[list[str], str]:
     template = get_nested(properties, "LaunchTemplate")
-    fixed = {*_FIXED_FIELDS, *(() if template else _FIXED_WITHOUT_TEMPLATE)}
+    fixed = set(_FIXED_FIELDS)
+    if not template:
+        fixed.update(_FIXED_WITHOUT_TEMPLATE)
     if get_nested(properties, "InstanceTypes"):
         fixed.add("instance_types")
     replacing = [field for field in fields if field in fixed]

@@ -79,10 +79,12 @@ def unified_diff(
         else:
             changes = (change for change in hunk if change[0] != "equal")
             lines += (line for change in changes for line in _format_hunk([change], old, new))
+    if not lines:
+        return ""
     name = name.removeprefix("/")
     return "".join(
         line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n"
-        for line in ([f"--- a/{name}\n", f"+++ b/{name}\n", *lines] if lines else ())
+        for line in (f"--- a/{name}\n", f"+++ b/{name}\n", *lines)
     )
 
 

@@ -17,6 +17,7 @@ from advisor.formats.importing.component_options import (
 )
 from advisor.formats.importing.component_sections import KUBEADM, KUBELET
 from advisor.rules import Severity
+from advisor.text import capitalize_first
 from advisor.versions import parse_major_minor
 
 if TYPE_CHECKING:
@@ -114,7 +115,7 @@ def check_removed_options(
             each.setting.place,
             f"{each.problem}.",
             f"{each.remedy}.",
-            title=f"{kind[0].upper()}{kind[1:]} is not supported by this Kubernetes version",
+            title=f"{capitalize_first(kind)} is not supported by this Kubernetes version",
         )
 
 

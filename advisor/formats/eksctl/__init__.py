@@ -2,6 +2,8 @@
 
 An export is a ClusterConfig plus extra files for what a ClusterConfig cannot hold. It targets
 eksctl 0.230 and avoids the pitfalls found in the loader, validation and template code of 0.230.0.
+
+Start with ``export``. ``reading`` imports a config, and ``checks`` validates it.
 """
 
 from __future__ import annotations

@@ -54,7 +54,9 @@ def build_addons(draft: EksctlExportContext) -> list[dict[str, Any]]:
         _build_addon_entry(draft, draft.with_comment(each.name, each.path, each.why))
         for each in list_optional_addons(draft, get_node_group_form)
     ]
-    return [*([] if uses_auto_mode(draft.design) else build_core_addons(draft)), *optional]
+    if uses_auto_mode(draft.design):
+        return optional
+    return [*build_core_addons(draft), *optional]
 
 
 def build_core_addons(draft: EksctlExportContext) -> list[dict[str, Any]]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from advisor.addons.capacity import is_fargate_only
 from advisor.formats.aws.network_record import (
@@ -47,9 +47,6 @@ from advisor.model.vocabulary import (
     ServiceDns,
     SupportType,
 )
-
-if TYPE_CHECKING:
-    pass
 
 
 @dataclass(frozen=True, slots=True)

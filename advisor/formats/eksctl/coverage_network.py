@@ -51,7 +51,7 @@ _OTHER_CNI_NOTE: Final = (
 
 def build_network_coverage(draft: EksctlExportContext) -> CoverageTable:
     """Build the coverage table for ``network``."""
-    return {
+    coverage = {
         **_build_addressing_coverage(draft),
         **_build_subnet_coverage(draft),
         **_build_egress_coverage(draft),
@@ -61,8 +61,10 @@ def build_network_coverage(draft: EksctlExportContext) -> CoverageTable:
         **build_pod_subnet_coverage(
             draft, f"{format_addon_path('vpc-cni')}.configurationValues", in_network_stack=True
         ),
-        **(_build_network_stack_coverage(draft) if has_vpc_in_network_stack(draft.design) else {}),
     }
+    if has_vpc_in_network_stack(draft.design):
+        coverage.update(_build_network_stack_coverage(draft))
+    return coverage
 
 
 def _build_network_stack_coverage(draft: EksctlExportContext) -> CoverageTable:

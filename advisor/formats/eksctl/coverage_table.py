@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, Final
 
 from advisor.formats.aws.writing.access_entries import build_access_coverage
-from advisor.formats.aws.writing.coverage import shared_fields as coverage
+from advisor.formats.aws.writing.coverage import shared_fields
 from advisor.formats.aws.writing.coverage.node_pools import (
     assess_zonal_shift,
     build_karpenter_chart_coverage,
@@ -185,7 +185,7 @@ def _build_api_endpoint_coverage(draft: EksctlExportContext) -> CoverageTable:
 
 
 def _build_standard_endpoint_coverage(draft: EksctlExportContext) -> CoverageTable:
-    return coverage.build_api_endpoint_coverage(
+    return shared_fields.build_api_endpoint_coverage(
         draft.design,
         public="vpc.clusterEndpoints.publicAccess",
         private="vpc.clusterEndpoints.privateAccess",
@@ -247,7 +247,7 @@ def build_autoscaling_coverage(draft: EksctlExportContext) -> CoverageTable:
     return {
         **common_coverage.pod_autoscaler_coverage(),
         "autoscaling.engine": lambda field: _assess_autoscaling_engine(field, draft),
-        "autoscaling.interruption": coverage.assess_interruption_handling(
+        "autoscaling.interruption": shared_fields.assess_interruption_handling(
             draft.design,
             "karpenter.withSpotInterruptionQueue",
             "Karpenter interruption handling requires Karpenter, which this cluster does not run",
@@ -302,7 +302,7 @@ def build_operations_coverage(draft: EksctlExportContext) -> CoverageTable:
     """Build the coverage table for the sections from ``storage`` to ``platform``, except quotas."""
     return {
         **common_coverage.operations_coverage(),
-        **coverage.build_eks_operations_coverage(draft.design, format_addon_path),
+        **shared_fields.build_eks_operations_coverage(draft.design, format_addon_path),
         **_build_storage_coverage(draft),
         **_build_identity_coverage(draft),
         **_build_security_coverage(draft),
@@ -357,7 +357,7 @@ def _build_identity_coverage(draft: EksctlExportContext) -> CoverageTable:
 def _build_security_coverage(draft: EksctlExportContext) -> CoverageTable:
     return {
         "security.secrets_encryption": lambda field: _assess_secrets_encryption(field, draft),
-        "security.kms_key": coverage.assess_kms_key(
+        "security.kms_key": shared_fields.assess_kms_key(
             draft.design,
             "secretsEncryption.keyARN",
             "set security.kms_key to the full key ARN (arn:aws:kms:...), which eksctl requires",

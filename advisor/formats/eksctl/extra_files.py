@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from advisor.formats.aws.writing.features import (
     ComputeForm,
     get_kubernetes_minor,
@@ -52,21 +54,21 @@ def build_auto_mode_node_group_config(draft: EksctlExportContext) -> Documents:
     """Build a second config for node groups, which eksctl rejects when creating Auto Mode."""
     if not uses_auto_mode(draft.design) or not list_node_group_pools(draft.design):
         return ()
-    return (
-        {
-            "apiVersion": "eksctl.io/v1alpha5",
-            "kind": "ClusterConfig",
-            "metadata": {
-                "name": draft.design.name,
-                "region": draft.design.placement.region,
-                "version": get_kubernetes_minor(draft.design),
-            },
-            # Otherwise eksctl knows only the subnets that it created the cluster with.
-            **({"vpc": build_vpc(draft)} if list_node_only_zones(draft.design) else {}),
-            "addons": build_core_addons(draft),
-            **drop_none_values(build_node_groups(draft)),
+    config: dict[str, Any] = {
+        "apiVersion": "eksctl.io/v1alpha5",
+        "kind": "ClusterConfig",
+        "metadata": {
+            "name": draft.design.name,
+            "region": draft.design.placement.region,
+            "version": get_kubernetes_minor(draft.design),
         },
-    )
+    }
+    if list_node_only_zones(draft.design):
+        # Otherwise eksctl knows only the subnets that it created the cluster with.
+        config["vpc"] = build_vpc(draft)
+    config["addons"] = build_core_addons(draft)
+    config |= drop_none_values(build_node_groups(draft))
+    return (config,)
 
 
 def must_create_node_groups_after_endpoints(design: Design) -> bool:

@@ -72,7 +72,9 @@ class JoinedConfig:
             return None
         main, config, places = full[0], dict(documents[full[0]]), dict[Place, Place]()
         for number, part in enumerate(documents):
-            for key in GROUP_LISTS if number != main else ():
+            if number == main:
+                continue
+            for key in GROUP_LISTS:
                 for index, group in enumerate(_get_list(part, key)):
                     places[0, key, len(_get_list(config, key))] = (number, key, index)
                     config[key] = [*_get_list(config, key), group]
@@ -90,7 +92,9 @@ class JoinedConfig:
 
 
 def _iter_configs(files: Sequence[InputFile]) -> Iterator[tuple[InputFile, Tree]]:
-    for file in files if len(files) > 1 else ():
+    if len(files) <= 1:
+        return
+    for file in files:
         with suppress(AdvisorError):  # reading the file reports the error
             documents = parse_documents(file.data, name=file.name).documents
             if len(documents) == 1:

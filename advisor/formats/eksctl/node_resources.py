@@ -131,7 +131,12 @@ def _choose_ami_type(case: EksctlImportContext, group: DocumentView) -> Located:
         return Located(SET_BY_TOOL, place)
     selecting = next((facts for facts in known if facts.ami_accelerator), next(iter(known), None))
     accelerator = selecting.ami_accelerator if selecting else ""
-    pattern = choices[1 if accelerator == "gpu" else 2 if accelerator else 0]
+    if accelerator == "gpu":
+        pattern = choices[1]
+    elif accelerator:
+        pattern = choices[2]
+    else:
+        pattern = choices[0]
     name = pattern.format("ARM_64" if selecting and selecting.arch == "arm64" else "x86_64")
     return Located(_MISSING_AMI_TYPES.get(name, name), place)
 

@@ -58,7 +58,9 @@ def _build_fargate_profile(
     selector: dict[str, Any] = {"namespace": pool.name}
     if found := get_allowed_node_labels(pool):
         selector["labels"] = found
-    selectors = [selector, *([{"namespace": "kube-system"}] if with_dns else [])]
+    selectors = [selector]
+    if with_dns:
+        selectors.append({"namespace": "kube-system"})
     reason = f"Pods in the {pool.name} namespace run on Fargate."
     return {
         "name": get_fargate_profile_name(pool),

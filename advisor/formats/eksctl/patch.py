@@ -235,6 +235,8 @@ def _get_service_account_key(tree: Any) -> tuple[Any, Any]:
 
 
 def _iter_mappings(value: Any) -> Iterator[Tree]:
-    for each in value if isinstance(value, list) else ():
+    if not isinstance(value, list):
+        return
+    for each in value:
         if isinstance(each, dict):
             yield each

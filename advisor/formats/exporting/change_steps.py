@@ -100,13 +100,17 @@ def _build_procedure(export: Export, plan: ChangePlan, history: History) -> Proc
     installed = "add-ons and NodePools" if history.list_current(NODE_POOL) else "add-ons"
     verb = "Install" if plan.lifecycle else "Update"
     dns = _plan_dns_change(export.design, plan, history)
-    steps = [
-        *_run_scripts(export, "Check and prepare the account", "preflight.sh", "prepare.sh"),
-        *([MARK_CREATION] if plan.lifecycle else []),
-        *plan.apply,
-        *_run_scripts(export, f"{verb} the {installed}", "addons/install.sh"),
-        *dns.steps,
-        *(() if plan.waits_for_node_pools else wait_for_node_pools(history)),
+    steps = list(
+        _run_scripts(export, "Check and prepare the account", "preflight.sh", "prepare.sh")
+    )
+    if plan.lifecycle:
+        steps.append(MARK_CREATION)
+    steps += plan.apply
+    steps += _run_scripts(export, f"{verb} the {installed}", "addons/install.sh")
+    steps += dns.steps
+    if not plan.waits_for_node_pools:
+        steps += wait_for_node_pools(history)
+    steps += [
         *plan.clean_up,
         *delete_retired_node_pools(history),
         *plan.retirement.deletions,

@@ -9,6 +9,7 @@ from typing import Final, NamedTuple
 from advisor.formats.coverage import Coverage, State
 from advisor.formats.exporting.comments import collapse_to_one_line, render_comment_lines
 from advisor.formats.exporting.result import Placeholder
+from advisor.text import join_first
 
 MAX_LINES: Final = 20
 SEE_FOLDER: Final = (
@@ -60,5 +61,4 @@ def _name_placeholders(placeholders: Sequence[Placeholder], text: str) -> Iterat
 
 def _name_unexported_fields(coverage: Sequence[Coverage]) -> Iterator[str]:
     if paths := [each.path for each in coverage if each.state is State.NOT_EXPRESSIBLE]:
-        more = f" and {len(paths) - _MAX_FIELDS} more" if paths[_MAX_FIELDS:] else ""
-        yield f"Not exported: {', '.join(paths[:_MAX_FIELDS])}{more}."
+        yield f"Not exported: {join_first(paths, _MAX_FIELDS)}."

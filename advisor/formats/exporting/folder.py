@@ -22,6 +22,7 @@ from advisor.model.documents.document import write_design
 from advisor.model.documents.folder_design import convert_to_folder_design
 from advisor.model.markdown import escape_literal, format_code_block, format_markdown_rows
 from advisor.plan.addresses.table import NUMBER_COLUMNS, RANGE_HEADINGS, SUBNET_HEADINGS, TITLE
+from advisor.text import capitalize_first
 
 README: Final = "README.md"
 COVERAGE: Final = "COVERAGE.md"
@@ -213,7 +214,7 @@ def _format_note(note: str) -> str:
     text = collapse_to_one_line(note, _LONGEST_STEP)
     first = text.partition(" ")[0]
     if first.isalpha() and first.islower() and first not in _LOWERCASE_NAMES:
-        text = text[0].upper() + text[1:]
+        text = capitalize_first(text)
     return escape_literal(text if not text or text.endswith(".") else f"{text}.")
 
 

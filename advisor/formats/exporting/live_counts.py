@@ -60,7 +60,10 @@ def describe_regrouped_counts(before: Design | None, after: Design) -> Iterator[
     if before is None:
         return
     old, new = ({(p.name, p.group_per_zone): p for p in d.nodes.pools} for d in (before, after))
-    for key, pool in old.items() if new.keys() - old.keys() else ():
+    added_groups = new.keys() - old.keys()
+    if not added_groups:
+        return
+    for key, pool in old.items():
         if key not in new and has_live_count(pool, before) and uses_cluster_autoscaler(after):
             yield (
                 f'The groups that replace "{pool.name}" start at the desired size of the design. '

@@ -9,6 +9,7 @@ from typing import Final
 from advisor.formats.exporting.history import History
 from advisor.model.design import Design
 from advisor.model.vocabulary import InstanceStore
+from advisor.text import pluralize
 
 WITH_VOLUMES: Final = "local volumes"
 REPLACED: Final = "replaced local volumes"
@@ -37,9 +38,10 @@ def describe_erased_volumes(groups: Sequence[str]) -> list[str]:
         return []
     names = ", ".join(f'"{name}"' for name in groups)
     warning = (
-        "Unless the cluster already has this change, it erases the local volumes of node group"
-        f"{'s' * (len(groups) > 1)} {names}. The steps do not wait for the pods to copy their "
-        "data, so the data of all replicas can be lost. To keep it, first add a second node group "
+        "Unless the cluster already has this change, it erases the local volumes of node "
+        f"{pluralize('group', len(groups))} {names}. The steps do not wait for the pods to copy "
+        "their data, so the data of all replicas can be lost. "
+        "To keep it, first add a second node group "
         "and move one replica at a time. While a managed node group is updated in place, a "
         "PodDisruptionBudget that allows one eviction also works: delete the claim of each evicted "
         "pod, so that it copies its data before the next one is evicted."

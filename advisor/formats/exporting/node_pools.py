@@ -29,7 +29,9 @@ _CRDS: Final = {
 def track_node_pools(files: Mapping[str, str], history: History) -> None:
     """Record the NodePools and node classes in ``files``."""
     for name in files:
-        for document in parse_file(files, name) if name.endswith(_FILES) else ():
+        if not name.endswith(_FILES):
+            continue
+        for document in parse_file(files, name):
             if document.get("kind") in _CRDS:
                 history.track(document["kind"], document["metadata"]["name"])
 

@@ -81,5 +81,7 @@ def describe_move_to_node_pools(design: Design, history: History) -> Iterator[st
 
 
 def _list_names(design: Design, *, is_node_pool: bool) -> list[str]:
-    kinds = [PoolKind.AUTO_MODE, *([PoolKind.KARPENTER] if uses_karpenter(design) else [])]
+    kinds = [PoolKind.AUTO_MODE]
+    if uses_karpenter(design):
+        kinds.append(PoolKind.KARPENTER)
     return [pool.name for pool in design.nodes.pools if (pool.kind in kinds) == is_node_pool]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
@@ -16,7 +17,6 @@ from advisor.formats.importing.component_sections import (
     iter_extra_args,
     iter_section_groups,
 )
-from advisor.patterns import LazyPattern
 
 _KOPS_PLUGIN_LISTS: Final = (
     "enableAdmissionPlugins",
@@ -54,13 +54,13 @@ _LIST_FLAGS: Final = {
     "feature-gates": OptionType.FEATURE_GATE,
     "runtime-config": OptionType.API_VERSION,
 }
-_SCRIPT_ARGUMENTS: Final = LazyPattern(
+_SCRIPT_ARGUMENTS: Final = re.compile(
     r"(?:--kubelet-extra-args[ =]+|KUBELET_EXTRA_ARGS=)"
     r"""(?:"((?:\\.|[^"\\])*)"|'([^']*)'|([^\s"';][^\s;]*))"""
 )
-_COMMENT_LINE: Final = LazyPattern(r"(?m)^[ \t]*#.*")
-_COMMAND_LINE_FLAG: Final = LazyPattern(r"""(?<![\w-])--([\w-]+)(?:[= ]["']?(?!-)([^\s"']+))?""")
-_NODE_CONFIG_GATE: Final = LazyPattern(r"(?m)^\s+([A-Z]\w+): *(true|false)\b")
+_COMMENT_LINE: Final = re.compile(r"(?m)^[ \t]*#.*")
+_COMMAND_LINE_FLAG: Final = re.compile(r"""(?<![\w-])--([\w-]+)(?:[= ]["']?(?!-)([^\s"']+))?""")
+_NODE_CONFIG_GATE: Final = re.compile(r"(?m)^\s+([A-Z]\w+): *(true|false)\b")
 
 
 @dataclass(frozen=True, slots=True)

@@ -41,6 +41,7 @@ from advisor.model.text import printable
 from advisor.resources import compute_with_disk_cache, find_bundled_directory, write_precompiled
 from advisor.rules import Severity
 from advisor.rules.message import parse_template
+from advisor.text import pluralize
 
 
 class CheckOutcome(Enum):
@@ -122,7 +123,7 @@ def render_check_tables(
             for check in listed
             if check.kind is kind
         ]
-        total = "1 check:" if len(rows) == 1 else f"{len(rows)} checks:"
+        total = f"{len(rows)} {pluralize('check', len(rows))}:"
         yield from ("", f"## {title}", "", meanings[kind], "", total, "")
         yield f"| Check | Problem | Source in {tool} |"
         yield "|---|---|---|"

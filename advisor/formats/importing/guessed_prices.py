@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from typing import Final
 
@@ -10,9 +11,8 @@ from advisor.formats.import_result import ImportedField, ValueOrigin
 from advisor.model.design import Design
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.imported.assumed_fields import Certainty, knowledge
-from advisor.patterns import LazyPattern
 
-_GUESS: Final = LazyPattern(r"[;,] (?:so )?(?:assuming |\S+ is assumed).*")
+_GUESS: Final = re.compile(r"[;,] (?:so )?(?:assuming |\S+ is assumed).*")
 """The end of a reading's reason, which names the stand-in."""
 _REMEDY: Final = "Set it in the file, or import the running cluster with --live."
 _LIVE_REMEDY: Final = "Set {path} in a saved design."

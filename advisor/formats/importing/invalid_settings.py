@@ -8,15 +8,14 @@ from typing import Final
 
 from advisor.formats.import_result import FileFinding, ImportedField, Place, ValueOrigin
 from advisor.model.gaps import Gap, GapKind
-from advisor.patterns import LazyPattern
 
 _PRICED_FIELDS: Final = {
-    "instance_types": LazyPattern(r"(instance|machine)_?types?", re.IGNORECASE),
-    "desired": LazyPattern(r"desired_?(capacity|size)|min_?size|replicas", re.IGNORECASE),
-    "root.size_gib": LazyPattern(r"(root)?(volume|disk)_?size", re.IGNORECASE),
+    "instance_types": re.compile(r"(instance|machine)_?types?", re.IGNORECASE),
+    "desired": re.compile(r"desired_?(capacity|size)|min_?size|replicas", re.IGNORECASE),
+    "root.size_gib": re.compile(r"(root)?(volume|disk)_?size", re.IGNORECASE),
 }
 """The node group fields that decide the cost, each with its spellings in the supported tools."""
-_NODE_GROUP: Final = LazyPattern(r"nodes\.pools\[[^\]]+\]")
+_NODE_GROUP: Final = re.compile(r"nodes\.pools\[[^\]]+\]")
 
 
 def iter_invalid_settings(

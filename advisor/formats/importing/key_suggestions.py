@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.model.text import printable
+from advisor.text import capitalize_first
 
 Fields = Mapping[str, str]
 """A type's fields and their types: ``string``, ``[]Subnet``, ``map[string]string``."""
@@ -158,7 +159,7 @@ def find_spelling_correction(key: str, value: Any, known: Fields, there: Collect
 
 def _find_field_by_suffix(key: str, known: Collection[str]) -> str:
     """Return the only field that ends in the word ``key``: ``provider`` gives ``cloudProvider``."""
-    word = key[:1].upper() + key[1:]
+    word = capitalize_first(key)
     found = [name for name in known if name.endswith(word) and name != word]
     return found[0] if len(found) == 1 else ""
 

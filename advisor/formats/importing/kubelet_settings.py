@@ -21,12 +21,11 @@ from advisor.formats.importing.component_sections import (
 )
 from advisor.formats.importing.value_formats import load_value_rules
 from advisor.formats.yaml.documents import parse_documents
-from advisor.patterns import LazyPattern
 
-_NODE_CONFIG: Final = LazyPattern(
+_NODE_CONFIG: Final = re.compile(
     r"^apiVersion: *[\"']?node\.eks\.aws/.*?(?=^--|\Z)", re.MULTILINE | re.DOTALL
 )
-_CONFIG_EDIT: Final = LazyPattern(
+_CONFIG_EDIT: Final = re.compile(
     r"kubelet-config\.|kubelet/config|KUBELET_CONFIG|(?i:kubeletconfiguration)"
 )
 _KUBEADM_NODES: Final = ("InitConfiguration", "JoinConfiguration")
@@ -147,8 +146,9 @@ def _read_command_line(text: str, place: Place) -> Fields:
 
 def _iter_texts(node: DocumentNode, depth: int = 0) -> Iterator[tuple[str, Place]]:
     children = [*(child for _, child in node.entries()), *node.elements()]
-    for child in children if depth < _MAX_DEPTH else ():
-        yield from _iter_texts(child, depth + 1)
+    if depth < _MAX_DEPTH:
+        for child in children:
+            yield from _iter_texts(child, depth + 1)
     text = node.text or getattr(node.value, "text", "")  # a partly unknown value keeps its text
     if text and isinstance(text, str):
         yield text, node.place

@@ -8,9 +8,8 @@ from typing import Any, Final, NamedTuple
 
 from advisor.formats.import_result import Place
 from advisor.formats.yaml.documents import Tree, resolve_plain_scalar
-from advisor.patterns import LazyPattern
 
-EXPRESSION: Final = LazyPattern(
+EXPRESSION: Final = re.compile(
     r"""
       # A colon marks a variable of an IAM policy, unless the Serverless Framework uses it.
       (?<!\$)\$\{(?:[A-Za-z_][^{}:]*(?::\?[^{}]*)?|(?:self|opt|env):[^{}]+)\}
@@ -25,23 +24,23 @@ EXPRESSION: Final = LazyPattern(
     """,
     re.VERBOSE,
 )
-_VARIABLE: Final = LazyPattern(r"(?<!\$)\$\{([A-Za-z_]\w*)(?::?[-=]([^{}]*))?\}")
+_VARIABLE: Final = re.compile(r"(?<!\$)\$\{([A-Za-z_]\w*)(?::?[-=]([^{}]*))?\}")
 """A variable with an optional default, as clusterctl, Flux and a shell substitute it."""
 _MAX_DEFAULT_DEPTH: Final = 4
-_UPPERCASE_WORD: Final = LazyPattern(r"[A-Z][A-Z0-9_-]+")
-_NEVER_UPPERCASE: Final = LazyPattern(
+_UPPERCASE_WORD: Final = re.compile(r"[A-Z][A-Z0-9_-]+")
+_NEVER_UPPERCASE: Final = re.compile(
     r"(?:region|availabilityzones?|instancetypes?|machinetype|metadata\.version|kubernetesversion)$"
 )
 """Keys for which a word such as ``AWS_REGION`` can only be a placeholder."""
-_NETWORK_IDS: Final = LazyPattern(r"(?:networkid|vpc\.id|subnets\.(?:.*\.)?id)$")
-_NOT_SETTINGS: Final = LazyPattern(
+_NETWORK_IDS: Final = re.compile(r"(?:networkid|vpc\.id|subnets\.(?:.*\.)?id)$")
+_NOT_SETTINGS: Final = re.compile(
     r"fn::sub|userdata(?!\.type$)|aws::cloudformation::"
     r"|(?:commands?|script|content|manifest|zipfile|template|description|pattern|logformat)$"
     r"|(?:token|secret|password|certificatekey|cacerthashes)$"
 )
 """Scripts and templates, whose variables are their own, and prose and secrets."""
-LIST_KEYS: Final = LazyPattern(r"(?:types|zones|cidrs|blocks|access|ids|arns|groups|subnets)$")
-EMBEDDED_DOCUMENT: Final = LazyPattern(r"configurationvalues$")
+LIST_KEYS: Final = re.compile(r"(?:types|zones|cidrs|blocks|access|ids|arns|groups|subnets)$")
+EMBEDDED_DOCUMENT: Final = re.compile(r"configurationvalues$")
 
 
 class Scalar(NamedTuple):

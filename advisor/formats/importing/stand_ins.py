@@ -26,7 +26,6 @@ from advisor.formats.importing.placeholders import (
 from advisor.formats.reader_context import slugify_name
 from advisor.formats.yaml.documents import Tree
 from advisor.model.sections.infrastructure import Placement
-from advisor.patterns import LazyPattern
 
 
 class Kind(IntEnum):
@@ -88,23 +87,23 @@ _SETTINGS: Final[Mapping[str, tuple[Any, ...]]] = {
     ),
 }  # fmt: skip
 """The values to try, by the end of the key path. Any other setting is tried as each JSON type."""
-_TEXT_KEYS: Final = LazyPattern(
+_TEXT_KEYS: Final = re.compile(
     r"(?:name|names|namespace|id|key|keys|url|uri|bucket|store|base|path|endpoint|domain|dnszone"
     r"|sans|subnets|instancegroup|account|groups|value|ref|dependson)$"
     r"|(?:labels|tags|annotations)\."
 )
-_ZONE_KEYS: Final = LazyPattern(r"(?:^|\.|availability)zones?$|failuredomains?$")
+_ZONE_KEYS: Final = re.compile(r"(?:^|\.|availability)zones?$|failuredomains?$")
 _REFERENCE_KEYS: Final = {
     r"^metadata\.name$": r"k8s\.io/cluster(?:-name)?$|\.clustername$|instancegroup$|ref\.name$",
     r"subnets\.name$": r"^spec\.subnets$",
 }
 """For each key that names something, the keys that refer to it."""
 _ETCD_CLUSTERS: Final = ("main", "events")
-_VPC_CIDR_KEYS: Final = LazyPattern(
+_VPC_CIDR_KEYS: Final = re.compile(
     r"(?:vpc\.?|network)cidr(?:block)?$|vpc\w*\.properties\.cidrblock$"
 )
-_ZONE: Final = LazyPattern(r"([a-z]{2}(?:-gov)?-[a-z]+-\d)([a-z]?)")
-_SUBNET_CIDR: Final = LazyPattern(r"(\d+\.\d+)\.\d+\.\d+/(?:1[7-9]|2\d)")
+_ZONE: Final = re.compile(r"([a-z]{2}(?:-gov)?-[a-z]+-\d)([a-z]?)")
+_SUBNET_CIDR: Final = re.compile(r"(\d+\.\d+)\.\d+\.\d+/(?:1[7-9]|2\d)")
 _ZONE_LETTERS: Final = "abcdef"
 
 

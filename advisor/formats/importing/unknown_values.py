@@ -188,9 +188,11 @@ def keep_certain_diagnostics(
         )
 
     certain = [diagnostic for diagnostic in diagnostics if not is_about_placeholder(diagnostic)]
+    if not certain:
+        return []
     # Names stay the same, because messages about other faults quote them.
     varied = [known for known in placeholders if known.kind is not Kind.TEXT]
-    for values in _iter_trials(varied) if certain else ():
+    for values in _iter_trials(varied):
         with suppress(AdvisorError):
             again = {(other.check, other.message) for other in validate(template.render(values))}
             certain = [known for known in certain if (known.check, known.message) in again]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import reduce
 from operator import getitem
@@ -27,13 +28,12 @@ from advisor.model.sections.company import (
 )
 from advisor.model.text import printable
 from advisor.model.vocabulary import Permissions
-from advisor.patterns import LazyPattern
 
 ROLES: Final = "identity.roles"
 
 _PERMISSIONS: Final = {name: permissions for permissions, name in POLICY_NAMES.items()}
 _LONGEST_DESCRIPTION: Final = 400
-_ACCESS_KEYS: Final = LazyPattern(
+_ACCESS_KEYS: Final = re.compile(
     r"accessEntries|iamIdentityMappings|identityProviders|identityMappings|oidc[A-Z]\w+"
 )
 

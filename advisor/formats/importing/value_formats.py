@@ -12,10 +12,9 @@ from advisor.durations import parse_duration_seconds
 from advisor.formats.objects.fields import is_unknown
 from advisor.model.parse import parse_yaml
 from advisor.model.text import printable
-from advisor.patterns import LazyPattern
 from advisor.resources import find_bundled_directory
 
-_SCRIPT_TEXT: Final = LazyPattern(r"[$<`]|%[({s]|^_*[A-Z][A-Z0-9]*(?:_[A-Z0-9]*)+\b|^[A-Z]{5,}\b")
+_SCRIPT_TEXT: Final = re.compile(r"[$<`]|%[({s]|^_*[A-Z][A-Z0-9]*(?:_[A-Z0-9]*)+\b|^[A-Z]{5,}\b")
 """What only a script leaves in these settings. Elsewhere, ``$1`` or ``HTTPS`` is a real value."""
 _NUMBER: Final = r"(?:\d+\.?\d*|\.\d+)"
 _QUANTITY: Final = rf"\+?{_NUMBER}(?:[KMGTPE]i|[numkMGTPE]|[eE][-+]?\d+)?"
@@ -51,7 +50,9 @@ def find_invalid_values(name: str, value: Any, rule: Mapping[str, Any]) -> Itera
         for element in value:
             yield from find_invalid_values(name, element, rule)
     elif isinstance(value, Mapping):
-        for key, element in value.items() if "keys" in rule else ():
+        if "keys" not in rule:
+            return
+        for key, element in value.items():
             if key in rule["keys"]:
                 yield from find_invalid_values(f"{name}[{key}]", element, rule)
             elif not is_placeholder(key):

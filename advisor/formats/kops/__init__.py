@@ -5,6 +5,9 @@ Exports target kops 1.36 and avoid the pitfalls found in the validation and mode
 Imports follow kops 1.36.2, and 1.37.0 where it differs. An omitted field gets the default from the
 kops conversion, cloudup and model packages, which can differ from what ``kops create cluster``
 would write.
+
+Start with ``export``. ``reading`` imports manifests, ``checks`` validates them, and ``patch`` edits
+them.
 """
 
 from __future__ import annotations

@@ -64,4 +64,7 @@ def _list_pins(draft: KopsExportContext, documents: Sequence[Mapping[str, Any]])
             architectures[instance_type] = "arm64" if known.arch == "arm64" else "amd64"
         if image not in custom:
             architecture = architectures.get(instance_type, "amd64")
-            yield format_command("pin_ami", name, architecture, *([image] if image else []))
+            arguments = [name, architecture]
+            if image:
+                arguments.append(image)
+            yield format_command("pin_ami", *arguments)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from advisor.formats.exporting.draft import uses_ipv6
 from advisor.formats.kops import access, endpoint, pod_network
@@ -18,9 +18,6 @@ from advisor.formats.kops.instances import build_cluster_containerd
 from advisor.formats.kops.isolation import build_assets
 from advisor.formats.kops.network import KopsSubnetLayout, build_egress_annotation, build_subnets
 from advisor.formats.kops.pause_image import build_pause_image_files, build_pause_image_hooks
-
-if TYPE_CHECKING:
-    pass
 
 
 def build_cluster(draft: KopsExportContext, subnets: KopsSubnetLayout) -> dict[str, Any]:

@@ -82,8 +82,10 @@ def _report_unrecognized_separators(text: SourceText, first: int) -> Iterator[Di
 
 def _report_empty_documents(text: SourceText, first: int) -> Iterator[Diagnostic]:
     parts = text.content.replace("\r\n", "\n").split(f"\n{_SEPARATOR}\n")
+    if len(parts) == 1:
+        return
     before = 0
-    for part in parts if len(parts) > 1 else ():
+    for part in parts:
         lines = (line.strip() for line in part.removeprefix(f"{_SEPARATOR}\n").split("\n"))
         if any(line and not line.startswith("#") for line in lines):
             before += 1

@@ -27,16 +27,16 @@ def _build_etcd_cluster(
     draft: KopsExportContext, cluster: EtcdCluster, first: bool
 ) -> dict[str, Any]:
     etcd = draft.design.etcd
-    fits = is_etcd_version_supported(etcd.version)
+    version: Any = None
+    if is_etcd_version_supported(etcd.version):
+        version = etcd.version
+        if first:
+            version = draft.with_comment(
+                version, "etcd.version", "etcd version pinned by the design."
+            )
     found = {
         "name": cluster.name,
-        "version": draft.with_comment(
-            etcd.version, "etcd.version", "etcd version pinned by the design."
-        )
-        if fits and first
-        else etcd.version
-        if fits
-        else None,
+        "version": version,
         "etcdMembers": _build_members(draft, first),
         "manager": _build_etcd_manager(draft, first),
         "backups": {"backupStore": cluster.backup_store} if cluster.backup_store else None,

@@ -82,7 +82,9 @@ def list_granted_addons(draft: KopsExportContext) -> frozenset[str]:
 
     kops has a role for cert-manager only with IRSA.
     """
-    known = (*_ALWAYS_GRANTED, *(["cert-manager"] if uses_irsa(draft.design) else []))
+    known = set(_ALWAYS_GRANTED)
+    if uses_irsa(draft.design):
+        known.add("cert-manager")
     return frozenset(
         addon.name
         for addon in resolve_kops_installation(draft).addons

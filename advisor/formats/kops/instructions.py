@@ -68,13 +68,13 @@ def build_header(draft: KopsExportContext, deployment: Deployment) -> Instructio
     """Build the header: the title, the steps in order and operating notes."""
     key = Placeholder("", _SSH_KEY, "Name your public SSH key.")
     title = f"Cluster {draft.cluster} for kops {draft.kops}"
+    needs = list(isolation.describe_mirror_needs(draft.design))
+    if draft.design.security.ssh_cidrs:
+        needs.append(_NEEDS_SSH_KEY)
     own = TargetInstructions(
         title=export_header.build_title_lines(draft.design, title),
         create=(),
-        needs=[
-            *isolation.describe_mirror_needs(draft.design),
-            *([_NEEDS_SSH_KEY] if draft.design.security.ssh_cidrs else []),
-        ],
+        needs=needs,
         create_from_file=list(_list_file_steps(draft, deployment)),
         ami_updates=[
             AmiUpdate.KOPS if pins_amis(draft.design) else AmiUpdate.IMPORTED_KOPS,

@@ -92,7 +92,7 @@ def _build_cilium(draft: KopsExportContext) -> tuple[str, dict[str, Any]]:
     kvstore = network.cilium_identity == CiliumIdentity.KVSTORE
     encrypted = network.encryption != Encryption.NONE
     eni = get_exported_cni(draft.design) == Cni.CILIUM_ENI
-    return "cilium", {
+    settings: dict[str, Any] = {
         "enableNodePort": True if is_kube_proxy_disabled(draft.design) else None,
         "ipam": "eni" if eni else None,
         "extraConfig": _build_eni_settings(network) if eni else None,
@@ -108,8 +108,10 @@ def _build_cilium(draft: KopsExportContext) -> tuple[str, dict[str, Any]]:
         if network.hubble
         else None,
         "gatewayAPI": {"enabled": True} if uses_cilium_gateway(draft.design) else None,
-        **(_CILIUM_FOR_AMBIENT_MESH if installs_ambient_mesh(draft.design) else {}),
     }
+    if installs_ambient_mesh(draft.design):
+        settings |= _CILIUM_FOR_AMBIENT_MESH
+    return "cilium", settings
 
 
 def _build_eni_settings(network: Network) -> dict[str, str] | None:

@@ -110,11 +110,13 @@ def _walk_manifest_keys(documents: Sequence[Tree]) -> Iterator[tuple[Place, Tree
 
 def _walk_nested_keys(value: Any, place: Place, kind: str) -> Iterator[tuple[Place, Tree, str]]:
     if kind.startswith(_LIST):
-        for i, each in enumerate(value if isinstance(value, list) else ()):
-            yield from _walk_nested_keys(each, (*place, i), kind.removeprefix(_LIST))
+        if isinstance(value, list):
+            for i, each in enumerate(value):
+                yield from _walk_nested_keys(each, (*place, i), kind.removeprefix(_LIST))
     elif kind.startswith(_MAP):
-        for key, each in (value if isinstance(value, dict) else {}).items():
-            yield from _walk_nested_keys(each, (*place, key), kind.removeprefix(_MAP))
+        if isinstance(value, dict):
+            for key, each in value.items():
+                yield from _walk_nested_keys(each, (*place, key), kind.removeprefix(_MAP))
     elif (fields := load_field_types().get(kind)) is not None and isinstance(value, dict):
         for key, each in value.items():
             yield (*place, key), value, kind

@@ -1,4 +1,7 @@
-"""Import a kube-aws ``cluster.yaml`` (v0.9 to v0.16) and plan the migration from it."""
+"""Import a kube-aws ``cluster.yaml`` (v0.9 to v0.16) and plan the migration from it.
+
+Start with ``reader``, and then ``migration``.
+"""
 
 from __future__ import annotations
 

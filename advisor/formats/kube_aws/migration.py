@@ -23,6 +23,7 @@ from advisor.model import paths
 from advisor.model.sections.infrastructure import WITHOUT_NAT
 from advisor.model.vocabulary import Cni, NatMode, NodeAutoscaler, NodeSubnets, Tool
 from advisor.rules import Severity
+from advisor.text import pluralize
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
@@ -209,7 +210,7 @@ def _list_control_plane_replacements(imported: ImportResult) -> Iterator[Compone
     yield ComponentReplacement(
         "controllers",
         f"{controllers} x {design.control_plane.instance_type} in one Auto Scaling group",
-        f"{wanted} control plane {'node' if wanted == 1 else 'nodes'}, each in a separate "
+        f"{wanted} control plane {pluralize('node', wanted)}, each in a separate "
         f"single-AZ instance group",
         "not needed: AWS runs the control plane",
         _find_first_position(imported, "controller", "controllerCount"),
@@ -217,7 +218,7 @@ def _list_control_plane_replacements(imported: ImportResult) -> Iterator[Compone
     yield ComponentReplacement(
         "etcd",
         f"{members} x {design.etcd.instance_type} on dedicated nodes",
-        f"{wanted} {'member' if wanted == 1 else 'members'} stacked on the control plane nodes, "
+        f"{wanted} {pluralize('member', wanted)} stacked on the control plane nodes, "
         f"managed by etcd-manager; for external etcd, use CloudFormation",
         "no access to etcd; back up Kubernetes objects with Velero instead",
         _find_first_position(imported, "etcd", "etcdCount"),

@@ -2,6 +2,8 @@
 
 The main file is for the first control plane node. Companion files cover additional control plane
 nodes, each node group, each dedicated etcd member and the API server's inputs.
+
+Start with ``export`` or ``KubeadmReader``. ``patch`` edits a user's files.
 """
 
 from __future__ import annotations

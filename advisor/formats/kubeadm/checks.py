@@ -219,8 +219,9 @@ class SectionChecker:
     def _check_value(self, value: Any, place: Place, kind: str) -> Iterator[Diagnostic]:
         fields = self.types.get(kind)
         if kind.startswith(_LIST):
-            for i, element in enumerate(value if isinstance(value, list) else ()):
-                yield from self._check_value(element, (*place, i), kind.removeprefix(_LIST))
+            if isinstance(value, list):
+                for i, element in enumerate(value):
+                    yield from self._check_value(element, (*place, i), kind.removeprefix(_LIST))
         elif kind == _FLAGS:
             yield from self._check_extra_args(value, place)
         elif fields is not None and isinstance(value, dict):
@@ -308,9 +309,10 @@ def _check_field_in_api_version(place: Place, kind: str, api: str) -> Iterator[D
 def _list_flag_values(value: Any, place: Place) -> Iterator[tuple[Place, Any]]:
     if isinstance(value, dict):
         yield from (((*place, key), flag) for key, flag in value.items())
-    for i, entry in enumerate(value if isinstance(value, list) else ()):
-        if isinstance(entry, dict) and "value" in entry:
-            yield (*place, i, "value"), entry["value"]
+    elif isinstance(value, list):
+        for i, entry in enumerate(value):
+            if isinstance(entry, dict) and "value" in entry:
+                yield (*place, i, "value"), entry["value"]
 
 
 # Cluster-wide checks

@@ -99,7 +99,9 @@ def _read_control_plane(case: KubeadmImportContext, found: KubeadmDocuments) -> 
     )
     alone = bool(found.cluster or found.init) and not endpoint.word() and not found.planes
     stacked = not found.cluster.get("etcd", "external").mapping()
-    counted = ("control_plane.count", *(("etcd.members",) if stacked else ()))
+    counted = ["control_plane.count"]
+    if stacked:
+        counted.append("etcd.members")
     for path in counted:
         if alone:
             reason = "without controlPlaneEndpoint, no other control plane node can join"

@@ -1,4 +1,7 @@
-"""Import a running EKS cluster from AWS, using only the read-only calls in ``policy``."""
+"""Import a running EKS cluster from AWS, using only the read-only calls in ``policy``.
+
+Start with ``read_live``.
+"""
 
 from __future__ import annotations
 

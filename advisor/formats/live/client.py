@@ -25,6 +25,7 @@ from advisor.formats.live.policy import (
     get_iam_action,
 )
 from advisor.model.text import printable
+from advisor.text import join_first
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
@@ -120,11 +121,9 @@ class UnknownCluster(NotFoundError):
                 "allow eks:ListClusters."
             )
         elif known:
-            listed = ", ".join(printable(each) for each in known[:_SHOWN])
-            more = f" and {len(known) - _SHOWN} more" if len(known) > _SHOWN else ""
+            listed = join_first([printable(each) for each in known], _SHOWN)
             otherwise = (
-                f"Clusters in this Region: {listed}{more}. To look elsewhere, set --region or "
-                f"--profile."
+                f"Clusters in this Region: {listed}. To look elsewhere, set --region or --profile."
             )
         else:
             otherwise = (

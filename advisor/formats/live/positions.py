@@ -50,7 +50,10 @@ def describe_response_position(place: Place) -> str:
 def _format_dotted_path(parts: Iterable[str]) -> str:
     text = ""
     for part in parts:
-        text += f"[{part}]" if part.isdigit() else f".{part}" if text else part
+        if part.isdigit():
+            text += f"[{part}]"
+        else:
+            text += f".{part}" if text else part
     return text
 
 

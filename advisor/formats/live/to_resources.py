@@ -23,6 +23,7 @@ from advisor.formats.live.load_balancers import find_controller_load_balancer
 from advisor.formats.live.policy import RESOURCE_TYPES
 from advisor.formats.reader_context import DocumentView, read_addon_configuration
 from advisor.model.vocabulary import SubnetEgress
+from advisor.text import capitalize_first
 
 Properties = dict[str, Any]
 
@@ -51,7 +52,7 @@ def convert_responses(running: RunningCluster) -> AwsResources:
 def _convert(view: DocumentView) -> Properties:
     """Return the fields of a response under their property names. Empty lists mean not set."""
     return {
-        key[:1].upper() + key[1:]: _convert_value(view.get(key), is_user_keyed=key in _USER_KEYED)
+        capitalize_first(key): _convert_value(view.get(key), is_user_keyed=key in _USER_KEYED)
         for key in view.non_null_keys()
         if view.get(key).value != []
     }
@@ -266,8 +267,9 @@ class _ResponseConverter:
             "Subnets": self._refer_to_subnets(view.get("subnets"), view.get("subnets").texts()),
             "Labels": _filter_keys(view.get("labels"), *_SYSTEM_LABEL_PREFIXES),
             "LaunchTemplate": template,
-            **(_describe_scaling_settings(scaling) if scaling else {}),
         }
+        if scaling:
+            overrides |= _describe_scaling_settings(scaling)
         if not view.has("nodeRepairConfig", "enabled"):
             overrides["NodeRepairConfig"] = {"Enabled": False}
         self._add(types.NODEGROUP, view, overrides)
@@ -279,7 +281,9 @@ class _ResponseConverter:
         instance_types = [override.get("InstanceType").value for override in overrides.items()]
         on_demand = mixed.get("InstancesDistribution", "OnDemandPercentageAboveBaseCapacity")
         sizes = {"MinSize": "MinSize", "DesiredSize": "DesiredCapacity", "MaxSize": "MaxSize"}
-        without = ("ImageId", "IamInstanceProfile", *(["InstanceType"] if instance_types else []))
+        without: tuple[str, ...] = ("ImageId", "IamInstanceProfile")
+        if instance_types:
+            without += ("InstanceType",)
         properties = {
             "NodegroupName": name,
             "ScalingConfig": {key: fields.get(field) for key, field in sizes.items()},
@@ -376,10 +380,10 @@ def _describe_scaling_settings(group: DocumentView) -> Properties:
     """Return the settings that only an Auto Scaling group shows, also for a managed node group."""
     suspended, warm = group.get("SuspendedProcesses"), group.get("WarmPoolConfiguration")
     processes = [process.get("ProcessName").value for process in suspended.items()]
-    return {
-        "SuspendedProcesses": Located(processes or None, suspended.place),
-        **({"WarmPoolConfig": _convert_value(warm)} if warm else {}),
-    }
+    settings: Properties = {"SuspendedProcesses": Located(processes or None, suspended.place)}
+    if warm:
+        settings["WarmPoolConfig"] = _convert_value(warm)
+    return settings
 
 
 def _describe_user_data(settings: DocumentView) -> Properties:

@@ -15,6 +15,7 @@ from advisor.formats.reader_context import DesignRecorder
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import Interruption
+from advisor.text import capitalize_first
 
 _NEVER_DECLARED: Final = (
     "roles",
@@ -83,7 +84,7 @@ def _record_gap(
         GapKind.AWS,
         part.title,
         f"{failure.reason}, so {part.missed}",
-        f"{failure.remedy[:1].upper()}{failure.remedy[1:]}." if failure.remedy else "",
+        f"{capitalize_first(failure.remedy)}." if failure.remedy else "",
         fields=tuple(path for path in fields if not path.startswith(DECLARED)),
         omits_cost=part.is_billed and not has_substitute,
     )

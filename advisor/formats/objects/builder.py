@@ -52,13 +52,17 @@ class InventoryBuilder:
 
     def build(self) -> Inventory:
         """Return what has been added."""
-        limit = Unread(f"{self._dropped:,} objects", f"only {MAX_KEPT_OBJECTS:,} are checked")
+        unread = list(self._unread)
+        if self._dropped:
+            unread.append(
+                Unread(f"{self._dropped:,} objects", f"only {MAX_KEPT_OBJECTS:,} are checked")
+            )
         return Inventory(
             tuple(self.objects),
             tuple(self.releases),
             tuple(self.roles),
             frozenset(self._unchecked_kinds),
-            (*self._unread, *([limit] if self._dropped else [])),
+            tuple(unread),
             self.is_partial,
         )
 

@@ -10,12 +10,11 @@ from advisor.errors import DocumentError
 from advisor.formats.objects.documents import parse_embedded_yaml
 from advisor.formats.objects.fields import UNKNOWN, Object, is_unknown
 from advisor.formats.objects.kept_fields import SECRET_ANNOTATION
-from advisor.patterns import LazyPattern
 
 _MAX_KEYS: Final = 5_000
-_PLACEHOLDER: Final = LazyPattern(r"\$\{([^}\n]*)\}")
-_PLACEHOLDER_LINE: Final = LazyPattern(r"(?m)^\s*(?:\$[{(]|%\{|\{\{)")
-_KEPT_KEY: Final = LazyPattern(
+_PLACEHOLDER: Final = re.compile(r"\$\{([^}\n]*)\}")
+_PLACEHOLDER_LINE: Final = re.compile(r"(?m)^\s*(?:\$[{(]|%\{|\{\{)")
+_KEPT_KEY: Final = re.compile(
     r"(?:^|\.)(?:clusterName|reservedENIs|defaultTargetType|ingress\.(?:ingressC|c)lassName"
     r"|loadBalancerClass|service\.type|image\.tag|ipam\.mode|routingMode|chainingMode|cni\.type"
     r"|defaultLoadBalancerScheme"
@@ -23,12 +22,12 @@ _KEPT_KEY: Final = LazyPattern(
     r"|[aA]nnotations\.(?:eks\.amazonaws\.com|(?:service\.beta|alb\.ingress)\.kubernetes\.io)/"
     r"|[aA]nnotations\.kubernetes\.io/ingress\.class$"
 )
-_SECTION_KEY: Final = LazyPattern(
+_SECTION_KEY: Final = re.compile(
     r"^(?:controller|settings)$|(?:^|\.)(?:service|serviceAccount|controller\.config)(?:\.annotations)?$"
 )
 """The sections that checks look into. If one is unknown, it can have any key."""
 _SWITCHES: Final = {"true": True, "false": False}
-_COUNT_KEY: Final = LazyPattern(r"(?:^|\.)(?:replicas|replicaCount|\w*[pP]ort)$")
+_COUNT_KEY: Final = re.compile(r"(?:^|\.)(?:replicas|replicaCount|\w*[pP]ort)$")
 
 
 def flatten_values(values: Any) -> Object | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from decimal import Decimal, DecimalException
 from functools import lru_cache
 from typing import Any, Final
@@ -10,7 +11,6 @@ from typing import Any, Final
 from advisor.errors import DocumentError
 from advisor.model.sections.shapes import MAX_TEXT_LENGTH
 from advisor.model.text import printable
-from advisor.patterns import LazyPattern
 
 Object = dict[str, Any]
 
@@ -18,14 +18,14 @@ MAX_REPLICAS: Final = 1_000_000
 GIB: Final = 2**30
 MIB: Final = 2**20
 
-_QUANTITY: Final = LazyPattern(r"([+-]?[0-9.]+(?:[eE][+-]?\d+)?)([numkMGTPE]|[KMGTPE]i)?")
+_QUANTITY: Final = re.compile(r"([+-]?[0-9.]+(?:[eE][+-]?\d+)?)([numkMGTPE]|[KMGTPE]i)?")
 _SUFFIXES: Final = {
     **{name: Decimal(1000) ** power for power, name in enumerate("num kMGTPE", start=-3)},
     **{f"{name}i": Decimal(1024) ** power for power, name in enumerate("KMGTPE", start=1)},
 }
 """Multipliers of quantity suffixes (Kubernetes API reference, Quantity)."""
-_CONTROL_CHARACTERS: Final = LazyPattern(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
-_PLACEHOLDER: Final = LazyPattern(
+_CONTROL_CHARACTERS: Final = re.compile(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
+_PLACEHOLDER: Final = re.compile(
     r"\$[{(A-Za-z_]|\[[A-Z][a-z]+ [\w ]+\]|\{\{|<[\w -]+>|__[A-Z]\w*__|%[A-Z_]+%"
     r"|PLACEHOLDER|(?:CHANGE|REPLACE)_?(?:ME|WITH)|YOUR[-_]"
 )

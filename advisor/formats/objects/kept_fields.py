@@ -6,6 +6,7 @@ hold secrets, and the data of a Secret is never looked at.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping
 from typing import Any, Final
 
@@ -24,7 +25,6 @@ from advisor.formats.objects.fields import (
     is_unknown,
 )
 from advisor.formats.objects.user_data import describe_node_user_data
-from advisor.patterns import LazyPattern
 
 GATEWAY_GROUP: Final = "gateway.networking.k8s.io"
 AUTO_MODE_GROUP: Final = "eks.amazonaws.com"
@@ -33,14 +33,14 @@ ROUTE_KINDS: Final = ("HTTPRoute", "GRPCRoute", "TCPRoute", "TLSRoute", "UDPRout
 WORKLOAD_KINDS: Final = ("Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob", "Pod")
 APPARMOR_PREFIX: Final = "container.apparmor.security.beta.kubernetes.io/"
 
-_ANNOTATION: Final = LazyPattern(
+_ANNOTATION: Final = re.compile(
     r"(?:alb\.ingress|service\.beta|storageclass(?:\.beta)?|ingressclass|volume\.beta"
     r"|container\.apparmor\.security\.beta)"
     r"\.kubernetes\.io/|(?:eks\.amazonaws\.com|karpenter\.sh)/|kubernetes\.io/ingress\.class$"
 )
-SECRET_ANNOTATION: Final = LazyPattern(r"alb\.ingress\.kubernetes\.io/(?:conditions\.|auth-idp-)")
+SECRET_ANNOTATION: Final = re.compile(r"alb\.ingress\.kubernetes\.io/(?:conditions\.|auth-idp-)")
 """A condition can hold the secret header of a CDN, and an identity provider its client secret."""
-_FLAG: Final = LazyPattern(
+_FLAG: Final = re.compile(
     r"--(?:cluster-name|default-target-type|default-load-balancer-scheme|ingress-class"
     r"|node-group-auto-discovery|nodes|cloud-provider|aws-vpc-id|aws-vpc-tags)(?:=|$)"
 )
@@ -49,7 +49,7 @@ _POD_FIELDS: Final = (
     "hostNetwork", "hostPID", "hostIPC", "hostUsers",
 )  # fmt: skip
 _PROBES: Final = ("livenessProbe", "readinessProbe", "startupProbe")
-_SECRET_PARAMETER: Final = LazyPattern(r"(?i)secret|password|token|userkey")
+_SECRET_PARAMETER: Final = re.compile(r"(?i)secret|password|token|userkey")
 
 
 def _pick(source: Any, *keys: str) -> Any:

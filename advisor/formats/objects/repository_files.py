@@ -43,7 +43,6 @@ from advisor.formats.objects.kustomizations import (
 )
 from advisor.model.text import printable
 from advisor.model.values.position import Position
-from advisor.patterns import LazyPattern
 
 CHART_REASON: Final = "Helm charts are not rendered"
 TEMPLATE_REASON: Final = "templates are not rendered"
@@ -55,7 +54,7 @@ _PASTED_SPACE: Final = re.compile(
 """Text in a block scalar may start with one, so deep indentation does not count."""
 _KIND: Final = re.compile(rb"""(?m)^kind:[ \t]*["']?(\w+)""")
 _API_GROUP: Final = re.compile(rb"""(?m)^apiVersion:[ \t]*["']?(?:([\w.-]+)/)?v\d""")
-_TOOL_GROUP: Final = LazyPattern(
+_TOOL_GROUP: Final = re.compile(
     r"eksctl\.io|kops\.k8s\.io|(?:^|(?<!addons)\.)cluster\.x-k8s\.io|kubeadm\.k8s\.io"
     r"|(?:kubelet|kubeproxy)\.config\.k8s\.io|kind\.x-k8s\.io|backstage\.io|^skaffold"
 )

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from typing import Final
 
 from advisor.formats.objects.fields import Object, is_unknown
-from advisor.patterns import LazyPattern
 
-_BOOTSTRAP_CALL: Final = LazyPattern(r"(?m)^\s*(?:sudo |bash |exec )*/etc/eks/bootstrap\.sh\b")
-_NODEADM_CALL: Final = LazyPattern(r"(?m)^\s*(?:sudo )?(?:/usr/bin/)?nodeadm init\b")
-_TOML_SETTINGS: Final = LazyPattern(r"(?m)^\s*\[settings[.\]]")
+_BOOTSTRAP_CALL: Final = re.compile(r"(?m)^\s*(?:sudo |bash |exec )*/etc/eks/bootstrap\.sh\b")
+_NODEADM_CALL: Final = re.compile(r"(?m)^\s*(?:sudo )?(?:/usr/bin/)?nodeadm init\b")
+_TOML_SETTINGS: Final = re.compile(r"(?m)^\s*\[settings[.\]]")
 
 
 def describe_node_user_data(text: str) -> Object:

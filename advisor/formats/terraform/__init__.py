@@ -1,4 +1,8 @@
-"""Import Terraform and OpenTofu plans, states and configuration, and export root modules."""
+"""Import Terraform and OpenTofu plans, states and configuration, and export root modules.
+
+Start with ``read`` or ``export``. An import passes through ``discovery``, ``hcl``, ``evaluation``
+and ``reading``.
+"""
 
 from __future__ import annotations
 
@@ -39,8 +43,8 @@ def diagnostics(documents: Sequence[Tree], catalog: Catalog) -> Iterable[Diagnos
             if tree.get("before"):
                 from advisor.formats.terraform.reading.cost_change import report_cost_change
 
-                spent = report_cost_change(tree, tree["before"], catalog)
-                found = [*found, *([spent] if spent else [])]
+                if spent := report_cost_change(tree, tree["before"], catalog):
+                    found.append(spent)
     found += [plan_checks.SYNTAX_ERROR_FINDING for tree in documents if tree.get("broken")]
     found += [plan_checks.PARTIAL_PLAN_FINDING for tree in documents if tree.get("partial")]
     found += [each for tree in documents for each in tree.get("module_findings", ())]

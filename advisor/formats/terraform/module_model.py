@@ -7,33 +7,33 @@ A model stands in for a module that is not downloaded. It takes a ``ModuleCall``
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.terraform.hcl.values import HclValue, refer_to
-from advisor.patterns import LazyPattern
 
 EKS_MODULE: Final = "terraform-aws-modules/eks"
 VPC_MODULE: Final = "terraform-aws-modules/vpc"
 
-_REGISTRY_SOURCE: Final = LazyPattern(
+_REGISTRY_SOURCE: Final = re.compile(
     r"(?:registry\.(?:terraform\.io|opentofu\.org)/)?(?P<owner>[\w-]+)/(?P<name>[\w-]+)/aws"
     r"(?://(?P<path>.*))?"
 )
-_GIT_SOURCE: Final = LazyPattern(
+_GIT_SOURCE: Final = re.compile(
     r"(?:git::)?(?:https://|ssh://)?(?:git@)?github\.com[/:]"
     r"(?P<owner>[\w-]+)/terraform-aws-(?P<name>[\w-]+)(?:\.git)?/?"
     r"(?://(?P<path>[^?]*))?(?:\?.*)?"
 )
-_FORK_SOURCE: Final = LazyPattern(
+_FORK_SOURCE: Final = re.compile(
     r"(?:git::|git@|github\.com/)[^?]*/terraform-aws-(?P<name>eks)(?:\.git)?/?"
     r"(?://(?P<path>[^?]*))?(?:\?.*)?"
 )
 _FORKED_VERSIONS: Final = {"eks": range(17, 22)}
 """The tags that mark a fork. An unrelated module of the same name rarely gets this far."""
-_GIT_TAG: Final = LazyPattern(r"[?&]ref=(?:tags/)?(v?\d+\.[\d.]+)(?:&|$)")
-_CONSTRAINT: Final = LazyPattern(r"\s*(~>|<=|>=|!=|[=<>])?\s*v?(\d+)((?:\.\d+)*)")
+_GIT_TAG: Final = re.compile(r"[?&]ref=(?:tags/)?(v?\d+\.[\d.]+)(?:&|$)")
+_CONSTRAINT: Final = re.compile(r"\s*(~>|<=|>=|!=|[=<>])?\s*v?(\d+)((?:\.\d+)*)")
 
 
 class ModuleSource(NamedTuple):

@@ -1,1 +1,4 @@
-"""Find Terragrunt units on disk, and collect the files that their evaluation reads."""
+"""Find Terragrunt units on disk, and collect the files that their evaluation reads.
+
+Start with ``discovery``.
+"""

@@ -40,6 +40,7 @@ from advisor.formats.terragrunt.relations import relate_units
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
+from advisor.text import format_count
 
 _STACK_VALUE: Final = re.compile(rb"(?ms)\A(?!.*\bvalues\s+in\b).*?^[^#\n]*[=(,{?:] *values\.\w")
 _PARENT_REFERENCE: Final = re.compile(
@@ -136,7 +137,7 @@ def _describe_unset_variables(names: Sequence[str], units: Sequence[Path]) -> Ga
     named = [unit for unit in units if _SUGGESTS_CLUSTER.search(unit.name)][:5] or units[:1]
     subject = ", ".join(map(str, named))
     if (others := len(units) - len(named)) > 0:
-        subject += f" and {others} more Terragrunt unit{'s' if others > 1 else ''}"
+        subject += f" and {format_count(others, 'more Terragrunt unit')}"
     assignments = " ".join(f"{name}=VALUE" for name in names)
     return Gap(
         GapKind.VARIABLE,

@@ -26,7 +26,9 @@ class UnitEnvironments:
     def __init__(self, scope: SearchScope) -> None:
         self._scope = scope
         self._paths: dict[Path, list[Path]] = {}
-        for path in list_candidates(scope.tree) if not scope.variables.files else ():
+        if scope.variables.files:
+            return
+        for path in list_candidates(scope.tree):
             if (owner := next(filter(self._is_project, path.parents), None)) is not None:
                 self._paths.setdefault(owner, []).append(path)
 

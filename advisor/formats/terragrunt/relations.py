@@ -27,11 +27,14 @@ def relate_units(units: Sequence[Deployment], top: Path) -> Iterator[Deployment 
     }
     additions: dict[str, dict[str, Path]] = {}
     for unit, project in zip(units, projects, strict=True):
-        for path in () if project.unit_file in exclusions else project.list_paths("adds-to"):
+        if project.unit_file in exclusions:
+            continue
+        for path in project.list_paths("adds-to"):
             additions.setdefault(path, {})[project.unit_file] = unit.path
     for unit, project in zip(units, projects, strict=True):
         if (cause := exclusions.get(project.unit_file)) and unit.path != top:
-            yield from [describe_excluded_unit(unit.path, cause)] if unit.clusters else ()
+            if unit.clusters:
+                yield describe_excluded_unit(unit.path, cause)
             continue
         missed = additions.get(project.unit_file, {}) if unit.clusters else {}
         gaps = (_describe_unjoined(missed[path]) for path in missed if path not in project.files)

@@ -1,1 +1,4 @@
-"""Read an existing VPC from the replies of EC2, and convert it to the answers of a design."""
+"""Read an existing VPC from the replies of EC2, and convert it to the answers of a design.
+
+Start with ``selection``.
+"""

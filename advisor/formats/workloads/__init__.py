@@ -2,6 +2,8 @@
 
 The input is a Pod listing (``kubectl get pods -A -o json``) or workload manifests, such as a
 rendered chart. Only the fields that affect scheduling are kept.
+
+Start with ``collector``, and then ``totals``.
 """
 
 from __future__ import annotations

@@ -6,6 +6,7 @@ Whatever is not known to be harmless counts as a change, because nothing is rend
 from __future__ import annotations
 
 import posixpath
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import product
@@ -22,7 +23,6 @@ from advisor.formats.objects.fields import (
 from advisor.formats.objects.file_names import is_kustomization
 from advisor.formats.objects.kustomizations import ANY, Kustomization, Patch, list_included
 from advisor.formats.objects.repository_files import InclusionGraph, ManifestFile
-from advisor.patterns import LazyPattern
 
 _HARMLESS_KEYS: Final = frozenset(
     {"apiVersion", "buildMetadata", "commonAnnotations", "configMapGenerator", "crds",
@@ -36,7 +36,7 @@ _EXAMINED_KEYS: Final = frozenset(
 """The keys whose values decide whether they are harmless."""
 _ADDING_KEYS: Final = ("generators", "helmChartInflationGenerator", "helmCharts")
 _GITOPS_KEYS: Final = ("components", "replicas")
-_HARMLESS_FIELD: Final = LazyPattern(
+_HARMLESS_FIELD: Final = re.compile(
     r"(?:/metadata/(?:annotations|labels)"
     r"|/spec/(?:minReadySeconds|progressDeadlineSeconds|revisionHistoryLimit|schedule|strategy"
     r"|updateStrategy)"
@@ -174,7 +174,9 @@ class _KustomizedFolder:
     def iter_gitops_changes(self) -> Iterator[tuple[str, Kustomization, str]]:
         """Yield the files in which Flux or Argo CD changes the pods, with how they do."""
         for name, file in self._files.items():
-            for each in () if name in self._kustomizations else file.kustomizations:
+            if name in self._kustomizations:
+                continue
+            for each in file.kustomizations:
                 starts = (start for path in each.included for start in self._graph.resolve(path))
                 parts = self._list_parts(e for s in starts for e in self._build(s).layers)
                 keys = [key for key in _GITOPS_KEYS if each.options.get(key)]

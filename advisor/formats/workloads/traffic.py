@@ -103,7 +103,9 @@ def _iter_protocols(entry: KubernetesObject, index: _Index) -> Iterator[TrafficP
 def _has_grpc_backend(ingress: KubernetesObject, index: _Index) -> bool:
     for _, name, used in iter_backends(ingress):
         service = index.find("Service", name, ingress)
-        for port in get_mappings(service.spec, "ports") if service else ():
+        if not service:
+            continue
+        for port in get_mappings(service.spec, "ports"):
             if used in (port.get("port"), port.get("name")) and is_grpc_port(port):
                 return True
     return ingress.annotations.get(f"{INGRESS_PREFIX}backend-protocol-version") == "GRPC"

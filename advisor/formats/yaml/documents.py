@@ -7,6 +7,7 @@ format is detected only after parsing.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -32,7 +33,6 @@ from advisor.model.parse import (
 )
 from advisor.model.text import MAX_FOREIGN_BYTES, printable
 from advisor.model.values.position import Position
-from advisor.patterns import LazyPattern
 
 if TYPE_CHECKING:
     from advisor.formats.eks_module_use import EksModuleUse
@@ -49,12 +49,12 @@ _WORDS: Final[dict[str, bool | None]] = {
     **dict.fromkeys(("false", "False", "FALSE"), False),
     **dict.fromkeys(("", "~", "null", "Null", "NULL"), None),
 }
-_WHOLE: Final = LazyPattern(
+_WHOLE: Final = re.compile(
     r"(?P<sign>[-+]?)(?:0[xX](?P<hex>[0-9a-fA-F]+)|0[bB](?P<binary>[01]+)"
     r"|0[oO]?(?P<octal>[0-7]+)|(?P<decimal>0|[1-9][0-9]*))"
 )
-_REAL: Final = LazyPattern(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
-_NOT_FINITE: Final = LazyPattern(r"[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN)")
+_REAL: Final = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
+_NOT_FINITE: Final = re.compile(r"[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN)")
 _BASES: Final = {"hex": 16, "binary": 2, "octal": 8, "decimal": 10}
 _DIGITS: Final = 64
 _LARGEST: Final = 2**64
@@ -122,7 +122,7 @@ def _float_with_source_text(number: float, text: str) -> int | float:
 
 Tree = dict[str, Any]
 
-_FUNCTION_TAG: Final = LazyPattern(r"![A-Z]\w+")
+_FUNCTION_TAG: Final = re.compile(r"![A-Z]\w+")
 _MERGE: Final = "<<"
 _STANDARD_TAG: Final = "tag:yaml.org,2002:"
 _TEXT_TAGS: Final = ("!", _STANDARD_TAG + "str")

@@ -6,12 +6,11 @@ special character in an expression is replaced by one private-use character, whi
 
 from __future__ import annotations
 
+import re
 from typing import Final
 
-from advisor.patterns import LazyPattern
-
-_EXPRESSION: Final = LazyPattern(r"\{\{[^{}\n]*\}\}|\$\{[^{}\n]*\}")
-_NEEDS_RENDERING: Final = LazyPattern(
+_EXPRESSION: Final = re.compile(r"\{\{[^{}\n]*\}\}|\$\{[^{}\n]*\}")
+_NEEDS_RENDERING: Final = re.compile(
     r"\{%|%\{|\{\{-?\s*(?:(?:if|else|end|range|with|define|block)\b|[#/]|\$\w+\s*:=)"
     r"|\{\{[^{}\n]*\.(?:Values|Release)\."
 )

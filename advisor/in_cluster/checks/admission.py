@@ -39,7 +39,9 @@ def check_admission(cluster: JoinedCluster) -> Iterator[Problem]:
                 f"calls {webhook.backends[0].label}, but {_NO_ROUTE}.",
                 "Set `hostNetwork: true` on the pods, with a port that is free on the nodes.",
             )
-    for name, key in _HOST_NETWORK_VALUES.items() if is_cut_off else ():
+    if not is_cut_off:
+        return
+    for name, key in _HOST_NETWORK_VALUES.items():
         release = cluster.inventory.find_release(name)
         if (
             release

@@ -174,7 +174,9 @@ def read_listeners(balancer: LoadBalancer) -> dict[int, str] | None:
             or balancer.get_annotation("certificate-arn")
             or balancer.get_annotation("create-acm-cert")
         )
-        return {443: "HTTPS"} if has_certificate else None if parameters is None else {80: "HTTP"}
+        if has_certificate:
+            return {443: "HTTPS"}
+        return None if parameters is None else {80: "HTTP"}
     try:
         listeners = {
             port: protocol for entry in json.loads(text) for protocol, port in entry.items()

@@ -29,7 +29,9 @@ _NODES_GROUP: Final = "system:nodes"
 
 def check_aws_auth(cluster: JoinedCluster) -> Iterator[Problem]:
     """Yield the mappings that give no access."""
-    for config_map in cluster.list_exact("ConfigMap") if cluster.is_eks else ():
+    if not cluster.is_eks:
+        return
+    for config_map in cluster.list_exact("ConfigMap"):
         if config_map.namespace not in ("kube-system", "") and not is_unknown(config_map.namespace):
             fault = "is not in kube-system, so EKS does not read it."
             yield report(

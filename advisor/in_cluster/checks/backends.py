@@ -75,7 +75,9 @@ def _check_pre_stop_hooks(cluster: JoinedCluster) -> Iterator[Problem]:
 
 def _iter_services_with_ip_targets(cluster: JoinedCluster) -> Iterator[KubernetesObject]:
     for balancer in list_load_balancers(cluster):
-        for backend in list_backends(cluster, balancer) if balancer.source.is_exact else ():
+        if not balancer.source.is_exact:
+            continue
+        for backend in list_backends(cluster, balancer):
             service = backend.service
             if service and find_target_type(cluster, balancer, service).value == "ip":
                 yield service

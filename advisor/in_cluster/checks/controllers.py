@@ -74,10 +74,13 @@ def _check_cluster_names(cluster: JoinedCluster) -> Iterator[Problem]:
         if not own or installation is None or not installation.is_applied:
             continue
         stated = installation.get_setting(value, flag)
-        for container in list_containers(installation.workload) if installation.workload else ():
-            for match in filter(None, map(_DISCOVERY_FLAG.match, container["args"])):
-                # The upstream example is often applied with its placeholder.
-                stated = match[1] if match[1].startswith("<") or not is_unknown(match[1]) else None
+        if installation.workload:
+            for container in list_containers(installation.workload):
+                for match in filter(None, map(_DISCOVERY_FLAG.match, container["args"])):
+                    # The upstream example is often applied with its placeholder.
+                    stated = (
+                        match[1] if match[1].startswith("<") or not is_unknown(match[1]) else None
+                    )
         if stated and stated != own:
             message = (
                 f"The {name} is configured for the cluster {quote(stated)}, but this one is "
@@ -171,7 +174,9 @@ def _check_api_version(cluster: JoinedCluster, one: KubernetesObject) -> Iterato
 
 def _check_metadata_types(one: KubernetesObject) -> Iterator[Problem]:
     sections = _TEXT_SECTIONS[:2] if one.kind == "Pod" else _TEXT_SECTIONS  # it is its own template
-    for section in sections if one.is_exact else ():
+    if not one.is_exact:
+        return
+    for section in sections:
         for key, value in as_mapping(one.get(*section)).items():
             if is_non_string(value):
                 fault = (

@@ -38,20 +38,23 @@ _USE_OTHER_CLASS: Final = (
 )
 
 
+def _check_listener_protocols(
+    gateway: KubernetesObject, balancer: LoadBalancer
+) -> Iterator[Problem]:
+    for i, listener in enumerate(get_mappings(gateway.spec, "listeners")):
+        protocol = as_text(listener.get("protocol"))
+        if protocol not in _PROTOCOLS[balancer.kind] and not is_unknown(protocol):
+            kind = balancer.kind.upper()
+            fault = f"has a {quote(protocol)} listener, but its class creates an {kind}."
+            yield report("K8S-035", gateway, ("spec", "listeners", i), fault, _USE_OTHER_CLASS)
+
+
 def check_gateways(cluster: JoinedCluster) -> Iterator[Problem]:
     """Yield the listeners and routes that carry no traffic."""
     balancers = {e.source: e for e in list_load_balancers(cluster) if e.source.kind == "Gateway"}
     for gateway, balancer in balancers.items():
-        for i, listener in enumerate(
-            get_mappings(gateway.spec, "listeners") if gateway.is_exact else ()
-        ):
-            protocol = as_text(listener.get("protocol"))
-            if protocol not in _PROTOCOLS[balancer.kind] and not is_unknown(protocol):
-                fault = (
-                    f"has a {quote(protocol)} listener, but its class creates an "
-                    f"{balancer.kind.upper()}."
-                )
-                yield report("K8S-035", gateway, ("spec", "listeners", i), fault, _USE_OTHER_CLASS)
+        if gateway.is_exact:
+            yield from _check_listener_protocols(gateway, balancer)
     for gateway_class in cluster.list_exact("GatewayClass"):
         name = gateway_class.get_text("spec", "controllerName")
         if name in (

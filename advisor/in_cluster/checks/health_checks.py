@@ -61,7 +61,9 @@ def _find_probe(cluster: JoinedCluster, service: KubernetesObject) -> _Probe | N
     ports = [each for each in get_mappings(service.spec, "ports") if not is_grpc_port(each)]
     targets = {as_text(each.get("targetPort") or each.get("port")) for each in ports}
     for workload in cluster.iter_selected_workloads(service):
-        for container in list_containers(workload) if workload.is_exact else ():
+        if not workload.is_exact:
+            continue
+        for container in list_containers(workload):
             request = get_mapping(container, "readinessProbe")
             names = {as_known_text(request.get("port"))}
             for port in get_mappings(container, "ports"):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 from advisor.errors import did_you_mean
@@ -166,15 +166,7 @@ def _check_node_class(spec: Object) -> Iterator[Fault]:
         ]
         if spec.get(name) == [] or any(not term.keys() - {"owner"} for term in terms):
             yield ("spec", name), f"selects nothing in {name}", "Add a term with `tags` or an `id`."
-        combined = [_find_combined_selector(term) for term in terms]
-        # The CRD rejects subnet and security group terms only if all of them have this fault.
-        for i, alone in enumerate(combined if name == "amiSelectorTerms" or all(combined) else ()):
-            if alone:
-                yield (
-                    ("spec", name, i),
-                    f"combines {alone} with other fields in {name}",
-                    f"Give `{alone}` its own term.",
-                )
+        yield from _check_combined_selectors(name, terms)
     yield from _check_alias(spec)
     for key in get_mapping(spec, "tags"):
         if _RESTRICTED_TAG.fullmatch(key):
@@ -185,6 +177,20 @@ def _check_node_class(spec: Object) -> Iterator[Fault]:
             )
     yield from _check_volumes(get_mappings(spec, "blockDeviceMappings"))
     yield from _check_kubelet(get_mapping(spec, "kubelet"))
+
+
+def _check_combined_selectors(name: str, terms: Sequence[Object]) -> Iterator[Fault]:
+    combined = [_find_combined_selector(term) for term in terms]
+    # The CRD rejects subnet and security group terms only if all of them have this fault.
+    if name != "amiSelectorTerms" and not all(combined):
+        return
+    for i, alone in enumerate(combined):
+        if alone:
+            yield (
+                ("spec", name, i),
+                f"combines {alone} with other fields in {name}",
+                f"Give `{alone}` its own term.",
+            )
 
 
 def _check_volumes(mappings: list[Object]) -> Iterator[Fault]:

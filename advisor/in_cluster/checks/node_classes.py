@@ -21,19 +21,18 @@ from advisor.formats.objects.inventory import DISCOVERY_TAG, KubernetesObject
 from advisor.in_cluster.checks.service_accounts import find_role
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.problems import Problem, quote, report
-from advisor.patterns import LazyPattern
 
 _TERMS: Final = ("spec", "amiSelectorTerms")
 _AMI_NAMES: Final = {
-    "AL2023": LazyPattern(r"amazon-eks-node-al2023|/amazon-linux-2023/"),
-    "AL2": LazyPattern(r"amazon-eks-(?:arm64-|gpu-)?node-1\.|/amazon-linux-2(?:-arm64|-gpu)?/"),
-    "Bottlerocket": LazyPattern(r"bottlerocket-aws-k8s|/bottlerocket/aws-k8s"),
+    "AL2023": re.compile(r"amazon-eks-node-al2023|/amazon-linux-2023/"),
+    "AL2": re.compile(r"amazon-eks-(?:arm64-|gpu-)?node-1\.|/amazon-linux-2(?:-arm64|-gpu)?/"),
+    "Bottlerocket": re.compile(r"bottlerocket-aws-k8s|/bottlerocket/aws-k8s"),
 }
 """How the names and SSM parameters of the AMIs that AWS publishes show their family."""
-_GENERAL_AMI: Final = LazyPattern(
+_GENERAL_AMI: Final = re.compile(
     r"^(?:al2023-ami-|amzn2-ami-|Deep Learning )|/ami-amazon-linux-latest/"
 )
-_AMI_VERSION: Final = LazyPattern(r"[-/]1\.(\d\d)(?:[-/*]|$)")
+_AMI_VERSION: Final = re.compile(r"[-/]1\.(\d\d)(?:[-/*]|$)")
 _DATA_DEVICES: Final = {"AL2": "/dev/xvda", "AL2023": "/dev/xvda", "Bottlerocket": "/dev/xvdb"}
 
 _MAX_KUBELET_SKEW: Final = 3

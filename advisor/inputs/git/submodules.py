@@ -28,8 +28,9 @@ def find_empty_submodules(scope: SearchScope) -> Iterator[Gap]:
             folder = Path(os.path.normpath(repository / name))
             if not scope.tree.top.is_absolute():
                 folder = Path(os.path.relpath(folder))
-            if scope.tree.folders.get(folder) == () and not os.path.lexists(folder / ".git"):
-                yield from () if scope.access.list_folders(folder) else [_describe_empty(folder)]
+            is_empty = scope.tree.folders.get(folder) == () and not os.path.lexists(folder / ".git")
+            if is_empty and not scope.access.list_folders(folder):
+                yield _describe_empty(folder)
 
 
 def _describe_empty(folder: Path) -> Gap:

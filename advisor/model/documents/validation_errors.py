@@ -14,6 +14,7 @@ from advisor.errors import DesignError
 from advisor.model.base import PATTERN_DESCRIPTIONS
 from advisor.model.parse import PathPart, SourcePosition
 from advisor.model.text import printable
+from advisor.text import pluralize
 
 Path = tuple[PathPart, ...]
 
@@ -345,7 +346,7 @@ def _describe_found_value(value: object) -> str:
     if isinstance(value, dict):
         return _MAPPING
     if isinstance(value, list | tuple):
-        return f"a list with {len(value)} {'entry' if len(value) == 1 else 'entries'}"
+        return f"a list with {len(value)} {pluralize('entry', len(value), 'entries')}"
     return "null" if value is None else printable(str(value)).lower()
 
 

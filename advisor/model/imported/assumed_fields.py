@@ -214,8 +214,10 @@ def remove_answered_fields(
     assumed: Mapping[str, Any], answers: Iterable[str], tree: Mapping[str, Any]
 ) -> dict[str, Any]:
     """Return what remains of ``assumed`` after the fields ``answers`` are set in ``tree``."""
+    if not assumed:
+        return {}
     left = dict(assumed)
-    for answer in answers if left else ():
+    for answer in answers:
         given = _replace_indexes_with_names(split_field_path(answer), tree)
         for path in [each for each in left if each.startswith(given[0])]:
             steps = split_field_path(path)
@@ -307,7 +309,9 @@ def iter_matching_fields(tree: Any, steps: Steps) -> Iterator[tuple[dict[str, An
     """
     if isinstance(tree, list):
         is_any, name = steps[0] == ANY_LIST_ITEM, steps[0][1:-1]
-        for each in tree if steps[0][:1] == "[" else ():
+        if steps[0][:1] != "[":
+            return
+        for each in tree:
             if is_any or (type(each) is dict and each.get("name") == name):
                 inner = [steps[1:]] if steps[1:] else [(key,) for key in each if key != "name"]
                 for rest in inner:

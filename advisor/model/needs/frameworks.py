@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from advisor.model.vocabulary import Framework
+from advisor.text import join_words
 
 FRAMEWORKS_FIELD: Final = "goals.compliance"
 FRAMEWORK_NAMES: Final = {
@@ -17,5 +18,4 @@ FRAMEWORK_NAMES: Final = {
 
 def name_frameworks(frameworks: Iterable[str]) -> str:
     """Return one or more frameworks in words, such as ``PCI DSS and HIPAA``."""
-    *others, last = (FRAMEWORK_NAMES[Framework(name)] for name in frameworks)
-    return f"{', '.join(others)} and {last}" if others else last
+    return join_words([FRAMEWORK_NAMES[Framework(name)] for name in frameworks])

@@ -10,14 +10,12 @@ from typing import Annotated, Final, NamedTuple
 
 from pydantic import AfterValidator
 
-from advisor.patterns import LazyPattern
-
 _PARTITION: Final = r"aws(?:-[a-z]+){0,2}"
-_IAM_ARN: Final = LazyPattern(
+_IAM_ARN: Final = re.compile(
     rf"arn:({_PARTITION}):iam::([0-9]{{12}}|aws):([a-z]+)(/(?:[\w+=,.@-]+/)*)([\w+=,.@-]+)",
     re.ASCII,
 )
-_SESSION_ARN: Final = LazyPattern(
+_SESSION_ARN: Final = re.compile(
     rf"arn:{_PARTITION}:sts::[0-9]{{12}}:assumed-role/([\w+=,.@-]{{1,64}})/.+", re.ASCII
 )
 _BY_REGION_PREFIX: Final = {"cn-": "aws-cn", "us-gov-": "aws-us-gov", "eusc-": "aws-eusc"}

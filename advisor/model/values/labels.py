@@ -5,16 +5,15 @@ Source: Kubernetes documentation, "Labels and Selectors", syntax and character s
 
 from __future__ import annotations
 
+import re
 from typing import Final
-
-from advisor.patterns import LazyPattern
 
 SYSTEM_TAINT: Final = "CriticalAddonsOnly"
 SYSTEM_LABEL: Final = {"node-role": "system"}
 """Marks the On-Demand nodes that add-ons prefer to Spot nodes and to nodes that scale to zero."""
 
-_NAME: Final = LazyPattern(r"[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
-_DOMAIN: Final = LazyPattern(
+_NAME: Final = re.compile(r"[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
+_DOMAIN: Final = re.compile(
     r"[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*"
 )
 _LONGEST_DOMAIN: Final = 253

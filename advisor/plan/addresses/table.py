@@ -26,6 +26,7 @@ from advisor.plan.addresses.limits import (
 from advisor.plan.layout import LARGEST_VPC, subnets
 from advisor.plan.network.pod_subnets import list_pod_subnets, list_vpc_cidrs, supports_pod_subnets
 from advisor.plan.provisioning import vpc_exists
+from advisor.text import join_first, pluralize
 
 TITLE: Final = "Address plan"
 RANGE_HEADINGS: Final = ("Purpose", "CIDR", "Routing")
@@ -152,7 +153,7 @@ def _describe_capacity(plan: AddressPlan, design: Design, catalog: Catalog) -> s
 
 
 def _format_nodes(count: int) -> str:
-    return "1 node" if count == 1 else f"{count:,} nodes"
+    return f"{count:,} {pluralize('node', count)}"
 
 
 def describe_shortage(plan: AddressPlan | None, design: Design, catalog: Catalog) -> str:
@@ -181,7 +182,7 @@ def describe_shortage(plan: AddressPlan | None, design: Design, catalog: Catalog
 
 
 def _format_addresses(count: int) -> str:
-    return "1 address" if count == 1 else f"{count:,} addresses"
+    return f"{count:,} {pluralize('address', count, 'addresses')}"
 
 
 def _describe_request(plan: AddressPlan, design: Design, catalog: Catalog) -> str:
@@ -217,8 +218,7 @@ def _iter_notes(design: Design) -> Iterator[str]:
     if vpc_exists(design) and not _has_routes(design):
         yield "The CIDRs were not checked against the VPC's routes."
     if peers := network.peer_cidrs:
-        more = f" and {len(peers) - _MOST_LISTED:,} more" if peers[_MOST_LISTED:] else ""
-        yield f"Connected networks: {', '.join(peers[:_MOST_LISTED])}{more}."
+        yield f"Connected networks: {join_first(peers, _MOST_LISTED)}."
     else:
         yield "No connected networks are listed, so overlaps with them were not checked."
     if peers and supports_pod_subnets(design):

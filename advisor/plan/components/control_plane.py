@@ -41,6 +41,7 @@ from advisor.plan.resources import (
     Usage,
 )
 from advisor.plan.traffic.replication import replicates_etcd_bucket
+from advisor.text import pluralize
 
 NONCURRENT_VERSION_DAYS: Final = 30
 """The lifecycle rule that an export sets on a versioned bucket."""
@@ -248,8 +249,8 @@ def _plan_state_store_bucket(design: Design, catalog: Catalog) -> list[Resource]
         kept += design.etcd.backup.retention_days
         clusters = len(etcd_clusters(design))
         stored = snapshot * kept * clusters
-        plural = "" if clusters == 1 else "s"
-        how = f"{clusters} etcd cluster{plural} x {kept} snapshots x {snapshot} GB"
+        counted = f"{clusters} etcd {pluralize('cluster', clusters)}"
+        how = f"{counted} x {kept} snapshots x {snapshot} GB"
     writes = _estimate_backup_put_requests(design, catalog)
     if writes and (days := count_noncurrent_days(design)):
         per_day = writes[0].amount * 24 / catalog.limit("time.hours_per_month").number
@@ -274,8 +275,8 @@ def _estimate_backup_put_requests(design: Design, catalog: Catalog) -> tuple[Usa
     clusters = len(etcd_clusters(design))
     minutes = catalog.limit("time.hours_per_month").number * 60
     writes = minutes * clusters / backup.interval_minutes
-    plural = "" if clusters == 1 else "s"
-    how = f"{clusters} etcd cluster{plural}, backed up every {backup.interval_minutes} min"
+    counted = f"{clusters} etcd {pluralize('cluster', clusters)}"
+    how = f"{counted}, backed up every {backup.interval_minutes} min"
     return (Usage(Meter.PUT_REQUESTS, writes, how),)
 
 

@@ -271,15 +271,16 @@ def _apply_to_each_pool(
 def _apply_to_each_zone_instances(
     part: Callable[[_ZoneInstances, NodePool, Design, Catalog], Iterable[Resource]],
 ) -> Callable[[Design, Catalog], list[Resource]]:
-    return _apply_to_each_pool(
-        lambda pool, design, catalog: [
+    def plan_pool(pool: NodePool, design: Design, catalog: Catalog) -> list[Resource]:
+        if pool.kind == PoolKind.FARGATE:
+            return []
+        return [
             each
-            for stand in (
-                () if pool.kind == PoolKind.FARGATE else _iter_zone_instances(pool, design, catalog)
-            )
+            for stand in _iter_zone_instances(pool, design, catalog)
             for each in part(stand, pool, design, catalog)
         ]
-    )
+
+    return _apply_to_each_pool(plan_pool)
 
 
 PAID_PARTS: Final = (

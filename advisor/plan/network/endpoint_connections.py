@@ -11,6 +11,7 @@ from advisor.model.sections.declarations import DisconnectedEndpoint, EndpointSt
 from advisor.model.vocabulary import IpFamily, SubnetEgress
 from advisor.plan.network.endpoints import NODE_JOIN_ENDPOINTS
 from advisor.plan.network.worker_subnets import find_unknown_egress_field, list_worker_subnets
+from advisor.text import join_first, pluralize
 
 _CAUSES: Final = {
     EndpointState.NO_ROUTE_TABLE: "no route table is associated",
@@ -57,11 +58,9 @@ def _describe(endpoints: Sequence[DisconnectedEndpoint]) -> str:
     """Name the services that share each cause, as in "endpoint for s3 (in another VPC)"."""
     by_cause: dict[str, list[str]] = {}
     for endpoint in endpoints:
-        subnets = ", ".join(endpoint.subnets[:_MOST_SUBNETS])
-        if more := len(endpoint.subnets[_MOST_SUBNETS:]):
-            subnets += f" and {more} more"
+        subnets = join_first(endpoint.subnets, _MOST_SUBNETS)
         cause = f"{_CAUSES.get(endpoint.state, endpoint.state)} {subnets}".rstrip()
         by_cause.setdefault(cause, []).append(endpoint.service)
     parts = [f"for {', '.join(services)} ({cause})" for cause, services in by_cause.items()]
-    noun = "endpoint" if len(endpoints) == 1 else "endpoints"
+    noun = pluralize("endpoint", len(endpoints))
     return f"{noun} {' and '.join(parts)}" if parts else ""

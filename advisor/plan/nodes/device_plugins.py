@@ -100,10 +100,12 @@ def _is_built_in(plugin: DevicePlugin, pool: NodePool, design: Design) -> bool:
 
 def build_device_plugin_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
     """Return the rule facts about imported node groups. K8S-086 checks the NodePools."""
+    if not is_imported(design):
+        return {"missing_device_plugins": [], "shows_device_plugins": True}
     groups = [pool for pool in design.nodes.pools if pool.kind not in NODE_POOL_KINDS]
     missing = [
         (pool.name, plugin.label, presence)
-        for pool in (groups if is_imported(design) else ())
+        for pool in groups
         for plugin in list_needed_plugins(pool, catalog)
         if (presence := find_plugin(plugin, pool, design)) is not Presence.INSTALLED
     ]

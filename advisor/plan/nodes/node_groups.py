@@ -8,6 +8,7 @@ with `NodeGroup.split_by_capacity_type` or `NodeGroup.split_by_zone`.
 
 from __future__ import annotations
 
+import re
 from functools import lru_cache
 from typing import Final, NamedTuple
 
@@ -16,11 +17,10 @@ from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.values.labels import SYSTEM_LABEL, SYSTEM_TAINT
 from advisor.model.vocabulary import PoolKind, Tool
-from advisor.patterns import LazyPattern
 from advisor.plan.layout import count_per_zone, pool_zones
 from advisor.plan.nodes.zone_capacity import needs_spare_nodes
 
-_GENERIC_NAME_PART: Final = LazyPattern(
+_GENERIC_NAME_PART: Final = re.compile(
     r"system|kube|k8s|eks|cluster|core|critical|addons?|infra|platform|default"
     r"|m?ng\d*|nodes?|nodegroups?|nodepools?|groups?|pools?|managed|workers?"
     r"|od|on|demand|ondemand|spot|arm|arm64|amd64|x86|graviton|al2|al2023|bottlerocket|linux"

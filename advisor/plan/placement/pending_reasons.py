@@ -8,6 +8,7 @@ from advisor.model.sections.shapes import LabelRequirement, PodShape
 from advisor.scheduling import NodeTemplate, PendingCause, PodSet, is_eligible, tolerates
 from advisor.scheduling.cluster import OTHER_RESOURCES, RESOURCE_NAMES
 from advisor.scheduling.eligibility import has_large_devices, is_reserved, meets, selects
+from advisor.text import join_words, pluralize
 
 
 def explain_pending(pods: PodSet, cause: PendingCause, templates: Sequence[NodeTemplate]) -> str:
@@ -54,9 +55,7 @@ def describe_requests(pods: PodSet) -> str:
     amounts = zip(RESOURCE_NAMES, pods.requests, strict=True)
     unnamed = ("pods", OTHER_RESOURCES)
     parts = [_format_amount(name, n) for name, n in amounts if n and name not in unnamed]
-    if len(parts) > 1:
-        return f"{', '.join(parts[:-1])} and {parts[-1]}"
-    return parts[0] if parts else "only a pod slot"
+    return join_words(parts) or "only a pod slot"
 
 
 def _explain_ineligible(shape: PodShape, templates: Sequence[NodeTemplate]) -> str:
@@ -114,7 +113,7 @@ def _format_amount(resource: str, amount: int) -> str:
         size = f"{amount} MiB" if amount < 1024 else f"{round(amount / 1024, 2):g} GiB"
         return f"{size} of {resource}"
     if resource == "CPU":
-        return f"{amount / 1000:g} vCPU{'' if amount == 1000 else 's'}"
+        return f"{amount / 1000:g} {pluralize('vCPU', amount / 1000)}"
     return f"{amount} {resource.removesuffix('s') if amount == 1 else resource}"
 
 

@@ -56,7 +56,9 @@ def list_missing_plugins(model: SchedulingModel, design: Design) -> tuple[Missin
     pools = {pool.name: pool for pool in design.nodes.pools}
     users: dict[tuple[DevicePlugin, Presence], dict[str, None]] = {}
     for pods in model.workloads:
-        for plugin in list_requested_plugins(pods.requests) if pods.replicas else ():
+        if not pods.replicas:
+            continue
+        for plugin in list_requested_plugins(pods.requests):
             hosts = (pools[t.group] for t in model.templates if count_pods_per_node(pods, t))
             for presence in {find_plugin(plugin, pool, design) for pool in hosts}:
                 if presence is not Presence.INSTALLED:
@@ -81,7 +83,9 @@ def _add_node_counts(conditions: Conditions, loads: Sequence[_Load], design: Des
 
 def _iter_missing_nodes(loads: Sequence[_Load], design: Design) -> Iterator[MissingNodes]:
     unscaled = list_unscaled_groups(design)
-    for model, at_peak in loads if unscaled else ():
+    if not unscaled:
+        return
+    for model, at_peak in loads:
         if added := _count_additions(model, count_reachable_nodes(design), design):
             group = next((name for name in added if name in unscaled), None)
             if group is None and at_peak:  # more nodes than any maximum allows

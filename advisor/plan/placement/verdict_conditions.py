@@ -8,12 +8,13 @@ from typing import NamedTuple
 from advisor.model.text import printable
 from advisor.plan.nodes.device_plugins import DevicePlugin
 from advisor.plan.presence import Presence
+from advisor.text import format_remainder
 
 
 def name_workloads(names: Sequence[str]) -> str:
     """Return the first name, and the number of the others."""
     first, *others = names
-    return printable(first) + (f" and {len(others)} more" if others else "")
+    return printable(first) + format_remainder(len(others))
 
 
 class MissingNodes(NamedTuple):

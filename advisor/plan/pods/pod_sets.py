@@ -210,11 +210,13 @@ def _add_system_pods(
     """Add the add-ons that the workload does not list, and DaemonSets that are only counted."""
     listed = {pods.shape.name for pods in (*workload.now, *workload.daemonsets)}
     own_names = {name.rpartition("/")[2] for name in listed}
-    missing_addons = [
-        PodSet.of(shape)
-        for shape in (() if _CLUSTER_DNS in listed else addons)
-        if shape.name.removeprefix(ADDON_PREFIX) not in own_names
-    ]
+    missing_addons = []
+    if _CLUSTER_DNS not in listed:
+        missing_addons = [
+            PodSet.of(shape)
+            for shape in addons
+            if shape.name.removeprefix(ADDON_PREFIX) not in own_names
+        ]
     daemonsets = (*workload.daemonsets, *(p for p in missing_addons if p.shape.kind == "DaemonSet"))
     system = tuple(pods for pods in missing_addons if pods.shape.kind != "DaemonSet")
     cpu, memory = assumed_requests

@@ -22,6 +22,7 @@ from advisor.plan.layout import (
 )
 from advisor.plan.provisioning import etcd_clusters, takes_etcd_backups
 from advisor.plan.traffic.usage import get_usage
+from advisor.text import pluralize
 
 Amount = tuple[Decimal, str]
 """An amount in GB per month, and its calculation as text."""
@@ -48,7 +49,7 @@ def estimate_etcd_cross_az_traffic(design: Design, catalog: Catalog) -> Amount:
     return (
         gb,
         (
-            f"{followers} etcd follower{'' if followers == 1 else 's'} x {each} GB x "
+            f"{followers} etcd {pluralize('follower', followers)} x {each} GB x "
             f"{different}/{pairs} cross-AZ"
         ),
     )
@@ -71,7 +72,7 @@ def estimate_api_cross_az_traffic(design: Design, catalog: Catalog) -> Amount:
     return (
         gb,
         (
-            f"{len(nodes)} node{'' if len(nodes) == 1 else 's'} x {each} GB x {different}/{pairs} "
+            f"{len(nodes)} {pluralize('node', len(nodes))} x {each} GB x {different}/{pairs} "
             f"cross-AZ"
         ),
     )

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from functools import cached_property
 from itertools import chain
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor import decisions
 from advisor.addons.cluster import lacks_internet_egress
@@ -16,6 +16,7 @@ from advisor.decisions.offers import is_answer_usable, is_option_possible
 from advisor.decisions.patches.region_changes import FAILOVER_SETTINGS
 from advisor.decisions.wording.eviction_wording import explain_eviction_settings
 from advisor.decisions.wording.field_titles import name_field
+from advisor.decisions.wording.labels import label
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.changes import apply_changes
@@ -52,7 +53,6 @@ from advisor.recommend.derivation.system_nodes import (
     taint_system_group,
     untaint_beside_node_groups,
 )
-from advisor.recommend.obstacles import RuledOut, name_obstacle
 from advisor.recommend.ranking.ordering import Candidate, Criterion, list_problems
 from advisor.recommend.stages import AFTER_SIZING, BEFORE_SIZING, Choice
 from advisor.recommend.stages.choice import apply_choices
@@ -76,6 +76,24 @@ _DECIDED_BY_STAGES: Final = (
     *NEW_INGRESS_DEFAULTS,
 )  # fmt: skip
 _DECIDING_THE_PRESET: Final = ("control-plane", "etcd-topology")
+
+
+class RuledOut(NamedTuple):
+    """A better answer, and the field of the given answer that it would have changed."""
+
+    answer: Answer
+    obstacle: str
+
+
+def name_obstacle(choice: Choice, ruled_out: RuledOut | None) -> Choice:
+    """Return ``choice`` with a reason that starts with what really decided."""
+    if ruled_out is None or ruled_out.obstacle == choice.presumed_cause:
+        return choice
+    better = label(ruled_out.answer.decision.path, ruled_out.answer.value)
+    reason = f'Your answer to "{name_field(ruled_out.obstacle)}" rules out {better}.'
+    if not choice.presumed_cause:  # its own reason holds whatever ruled out the better one
+        reason += f" {choice.reason}"
+    return choice._replace(reason=reason)
 
 
 @dataclass(frozen=True, slots=True)

@@ -112,11 +112,12 @@ def _explain_differences(design: Design, derived: Design) -> Design:
     origin = design.origin
     if goals := _list_unheld(design, derived, HELD_GOALS):
         return record_held_fields(design, (*origin.held, *goals))
-    for each in CONCESSIONS if origin.fitted_usd is not None else ():
-        is_open = each.id not in origin.conceded and each.path not in (SPOT_SHARE, AUTOSCALER)
-        is_made = each.shows_in(design) and not each.shows_in(derived)
-        if is_open and is_made and each.is_allowed(design):
-            return update_origin(design, conceded=(*origin.conceded, each.id))
+    if origin.fitted_usd is not None:
+        for each in CONCESSIONS:
+            is_open = each.id not in origin.conceded and each.path not in (SPOT_SHARE, AUTOSCALER)
+            is_made = each.shows_in(design) and not each.shows_in(derived)
+            if is_open and is_made and each.is_allowed(design):
+                return update_origin(design, conceded=(*origin.conceded, each.id))
     held = dict.fromkeys((*origin.held, *_list_differences(design, derived)))
     return record_held_fields(design, held)
 

@@ -110,8 +110,10 @@ def list_fields_of_question(design: Design, decision: Decision, pool: str | None
     if pool is None:
         return [decision.path]
     name, field = find_node_group(design, pool).name, decision.path.rpartition("[].")[2]
+    if field in PLANNED_FIELDS:
+        return [decision.path, format_group_path(name, field)]
     # The other fields share one entry, so releasing it would lose the labels and taints too.
-    return [decision.path, *([format_group_path(name, field)] if field in PLANNED_FIELDS else ())]
+    return [decision.path]
 
 
 def _needs_conceded_control_plane(design: Design, changes: Changes) -> bool:

@@ -16,6 +16,7 @@ from advisor.plan.capacity.required_sizes import (
 )
 from advisor.plan.nodes.node_groups import follows_pods
 from advisor.sizing.counts import resize_node_groups
+from advisor.text import format_remainder, format_usd
 
 
 def list_instance_type_options(
@@ -37,8 +38,8 @@ def describe_instance_types(types: Collection[str], design: Design, catalog: Cat
         catalog.book(design.placement.region).on_demand(first),
     )
     facts = [f"{kind.vcpus} vCPUs", f"{kind.memory_gib.normalize():f} GiB"] if kind else []
-    facts.append(f"${price.usd:.3f}/hour" if price else "no price")
-    label = f"{first} and {len(others)} more" if others else first
+    facts.append(f"{format_usd(price.usd, places=3)}/hour" if price else "no price")
+    label = first + format_remainder(len(others))
     return Option(list(types), label, f"{', '.join(facts)}.")
 
 

@@ -14,7 +14,6 @@ from advisor.decisions.wording.field_titles import name_field
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.dollars import format_dollar_change, format_whole_dollars
 from advisor.model.setup import AnswerSetup, Setup
 from advisor.plan.capacity.comparison import compute_cluster_capacity
 from advisor.plan.traffic.usage import USAGE_FIELDS
@@ -30,6 +29,7 @@ from advisor.recommend.ranking.cost_change import (
 )
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, list_differences
+from advisor.text import format_dollar_change, format_whole_dollars
 
 if TYPE_CHECKING:
     from advisor.recommend.edit_result import Edit
@@ -207,7 +207,11 @@ class OptionRow:
         if self.evaluation is None:
             return ""
         bill = self.evaluation.bill
-        rest = " + unpriced" if bill.is_lower_bound else " + usage" if self.unpriced else ""
+        rest = ""
+        if bill.is_lower_bound:
+            rest = " + unpriced"
+        elif self.unpriced:
+            rest = " + usage"
         return format_whole_dollars(bill.total) + rest
 
     @property

@@ -7,7 +7,6 @@ from typing import NamedTuple
 
 from advisor.decisions import Decision
 from advisor.decisions.lookup.typed_values import format_answer
-from advisor.model.sentences import lower_first_word
 from advisor.recommend.options.advice import Recommendation
 from advisor.recommend.options.option_rows import OptionRow
 from advisor.recommend.ranking.ordering import (
@@ -20,6 +19,7 @@ from advisor.recommend.ranking.ordering import (
 from advisor.recommend.ranking.preferences import find_reason_to_choose
 from advisor.recommend.ranking.reasons import explain_choice
 from advisor.scenarios import ScenarioResult
+from advisor.text import lower_first_word
 
 Rows = Mapping[Candidate, OptionRow]
 

@@ -33,14 +33,15 @@ def recommend_choice(
     rival, alternative = next(iter(others), None), ""
     # The routes of existing subnets are a fact to state, so there is nothing to weigh.
     is_fact = decision.id in DECIDED_BY_SUBNETS and list_fixed_subnets(winner.baseline.design)
-    for row in () if is_fact else others:
-        values = (format_answer(row.option.value), format_answer(choice.value))
-        if condition := find_reason_to_choose(decision.id, *values):
-            rival, alternative = row, row.describe_as_alternative(winner, condition)
-            if decision.path in CONTROL_PLANE_FIELDS and winner.evaluation and row.evaluation:
-                saving = explain_saving(winner.evaluation, row.evaluation)
-                alternative = f"{alternative} {saving}".rstrip()
-            break
+    if not is_fact:
+        for row in others:
+            values = (format_answer(row.option.value), format_answer(choice.value))
+            if condition := find_reason_to_choose(decision.id, *values):
+                rival, alternative = row, row.describe_as_alternative(winner, condition)
+                if decision.path in CONTROL_PLANE_FIELDS and winner.evaluation and row.evaluation:
+                    saving = explain_saving(winner.evaluation, row.evaluation)
+                    alternative = f"{alternative} {saving}".rstrip()
+                break
     gap = _explain_platform_price(decision, choice, winner, others)
     return Recommendation(
         value=winner.option.value,

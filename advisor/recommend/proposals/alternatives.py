@@ -54,8 +54,10 @@ class Alternatives:
     def node_platforms(self) -> dict[NodeAutoscaler, Derivation]:
         """The design with each other autoscaler, unless the user gave one."""
         design, question = self.recommended.design, get_question("autoscaler")
+        if AUTOSCALER in self.given.values:
+            return {}
         derivations = {}
-        for engine in () if AUTOSCALER in self.given.values else _ENGINES:
+        for engine in _ENGINES:
             is_other = engine is not design.autoscaling.engine
             if is_other and is_option_possible(question, engine.value, design):
                 derivations[engine] = self.derive({AUTOSCALER: engine.value})

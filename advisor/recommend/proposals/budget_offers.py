@@ -42,6 +42,7 @@ from advisor.recommend.derivation_result import Derivation
 from advisor.recommend.edits.edit import edit
 from advisor.recommend.needs import is_raised_target
 from advisor.recommend.proposals.lean import list_lean_answers
+from advisor.text import pluralize
 
 SAVINGS_PLAN: Final = {COMMITMENT: Purchase.COMPUTE_SAVINGS_PLAN_1Y.value}
 _PODS: Final = "workload.pods"
@@ -142,7 +143,7 @@ def find_size_offer(closest: Derivation, context: DerivationContext) -> Offer | 
     if smaller is None:
         return None
     pods, vcpus = smaller.design.workload.pods, smaller.design.workload.cpu_requests_vcpus
-    title = f"{pods:,} pod{'s' * (pods != 1)} instead of {workload.pods:,}"
+    title = f"{pods:,} {pluralize('pod', pods)} instead of {workload.pods:,}"
     explanation = f"The budget is enough for pods that request {vcpus:,g} vCPUs in total."
     return Offer(Wish.SIZE, title, explanation, smaller)
 

@@ -17,8 +17,6 @@ from advisor.decisions.wording.eviction_wording import (
 )
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
-from advisor.model.dollars import format_whole_dollars
-from advisor.model.sentences import join_words, lower_first_word
 from advisor.model.vocabulary import NodeAutoscaler, ScenarioId, WorkloadKind
 from advisor.plan.addresses.address_plan import plan_addresses
 from advisor.plan.capacity.comparison import compute_cluster_capacity
@@ -58,6 +56,7 @@ from advisor.recommend.ranking.price_gap import explain_price_gap
 from advisor.recommend.stages.control_plane import needs_redundant_control_plane
 from advisor.recommend.stages.subnets import summarize_addresses
 from advisor.rules import Severity
+from advisor.text import format_whole_dollars, join_words, lower_first_word
 
 __all__ = [
     "Compromise",
@@ -221,9 +220,12 @@ def propose(
     compromises = () if fitting else (*_iter_compromises(alternatives, context), *smaller)
     has_graviton_saving = fitting and compare_graviton
     proposals = _assemble_proposals(wishes, best, fitting, compromises, catalog)
+    notes = proposals.notes
+    if fitting:
+        notes += tuple(_describe_skipped_platforms(alternatives))
     return replace(
         proposals,
-        notes=(*proposals.notes, *(_describe_skipped_platforms(alternatives) if fitting else ())),
+        notes=notes,
         list_best_by_platform=partial(_list_best_by_platform, alternatives, fitting),
         list_platforms=partial(_list_cheapest_by_platform, alternatives),
         graviton_saving_usd=_compute_graviton_saving(alternatives) if has_graviton_saving else None,

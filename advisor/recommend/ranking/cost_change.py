@@ -12,10 +12,10 @@ from advisor.cost.parts import sum_lines
 from advisor.decisions import Decision, Step
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
-from advisor.model.dollars import format_dollar_change, subtract_rounded
 from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.plan.nodes.node_groups import follows_pods
 from advisor.plan.resources import ResourceRole
+from advisor.text import format_dollar_change, subtract_rounded
 
 _MATERIAL_USD: Final = Decimal(10)
 _MATERIAL_SHARE: Final = Decimal("0.02")

@@ -6,9 +6,7 @@ from collections.abc import Iterable
 
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
-from advisor.model.dollars import format_whole_dollars
 from advisor.model.queries.node_platforms import uses_karpenter
-from advisor.model.sentences import lower_first_word
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.ranking.cost_change import (
@@ -16,6 +14,7 @@ from advisor.recommend.ranking.cost_change import (
     is_materially_cheaper,
 )
 from advisor.recommend.ranking.platform_names import label_platform
+from advisor.text import format_whole_dollars, lower_first_word
 
 
 def find_counterpart(

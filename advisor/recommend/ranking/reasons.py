@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
-from advisor.model.dollars import format_whole_dollars
 from advisor.model.imported.assumed_fields import is_assumed
-from advisor.model.sentences import lower_first_word
 from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.recommend.ranking.ordering import (
     BUDGET_TEST,
@@ -21,6 +19,7 @@ from advisor.recommend.ranking.ordering import (
 from advisor.recommend.ranking.requirements import Requirement
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioResult
+from advisor.text import capitalize_first, format_whole_dollars, join_words, lower_first_word
 
 _SAME_COST: Final = "cost the same"
 _LOSSES: Final = {
@@ -133,9 +132,8 @@ def _describe_merit(winner: Candidate, failed: Mapping[Candidate, Test]) -> str:
 
 def _describe_less_work(winner: Candidate, rival: Candidate) -> str:
     own = {component.name for component in winner.evaluation.own_work}
-    *others, last = [part.label for part in rival.evaluation.own_work if part.name not in own][:3]
-    parts = f"{', '.join(others)} or {last}" if others else last
-    return f"leaves you no {parts} to manage"
+    labels = [part.label for part in rival.evaluation.own_work if part.name not in own][:3]
+    return f"leaves you no {join_words(labels, 'or')} to manage"
 
 
 def _name_problem(winner: Candidate, rival: Candidate) -> str:
@@ -193,4 +191,4 @@ def _open_sentence(candidate: Candidate) -> str:
 
 
 def _capitalize(text: str) -> str:
-    return text if text.startswith(("kops", "etcd")) else text[:1].upper() + text[1:]
+    return text if text.startswith(("kops", "etcd")) else capitalize_first(text)

@@ -7,9 +7,9 @@ from typing import Final, NamedTuple
 
 from advisor.evaluate import Evaluation
 from advisor.model.design import Goals
-from advisor.model.dollars import format_whole_dollars
 from advisor.plan.needs import list_needs
 from advisor.rules import Severity
+from advisor.text import format_remainder, format_whole_dollars
 
 BUDGET: Final = "budget"
 REGULATED: Final = "compliance"
@@ -81,7 +81,7 @@ def _iter_regulated_baseline(evaluation: Evaluation) -> Iterator[Requirement]:
     results, title = evaluation.controls, "Regulated baseline"
     if missed := list_missed_controls(results):
         names = " and ".join(f'"{result.control.title}"' for result in missed[:_MOST_NAMED])
-        more = f" and {len(missed) - _MOST_NAMED} more" if missed[_MOST_NAMED:] else ""
+        more = format_remainder(len(missed) - _MOST_NAMED)
         yield Requirement(REGULATED, title, False, f"the design misses {names}{more}")
     elif any(result.status is ControlStatus.NOT_EVALUATED for result in results):
         yield Requirement(REGULATED, title, None, "some controls are not evaluated")

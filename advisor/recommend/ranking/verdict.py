@@ -9,7 +9,6 @@ from typing import Final, NamedTuple
 from advisor.decisions.lookup.typed_values import format_answer
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
-from advisor.model.dollars import format_whole_dollars
 from advisor.model.imported.unknown_inputs import is_workload_size_unknown
 from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.queries.siblings import are_siblings
@@ -30,6 +29,7 @@ from advisor.recommend.ranking.ordering import (
 from advisor.recommend.ranking.reasons import describe_advantage, describe_cost, explain_choice
 from advisor.recommend.ranking.requirements import BUDGET, REGULATED
 from advisor.scenarios import Outcome, ScenarioId
+from advisor.text import format_whole_dollars
 
 _REQUIREMENTS: Final = {
     "environment": "environments",

@@ -3,6 +3,8 @@
 A rule reads the needs and the earlier answers, and never a price: the nodes are sized afterwards,
 so their rounding cannot decide anything. It yields its choices from best to worst. The first that
 the tool can build and that changes no given answer is taken.
+
+Start with this file for their order, and then the module of the subject.
 """
 
 from __future__ import annotations

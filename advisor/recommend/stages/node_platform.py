@@ -7,13 +7,13 @@ from typing import Final
 
 from advisor.catalog import bundled
 from advisor.model.design import Design
-from advisor.model.sentences import lower_first_word
 from advisor.model.vocabulary import NodeAutoscaler
 from advisor.plan.pods.pod_sets import compute_peak_requests
 from advisor.recommend.answers.estimates import has_estimated_vcpus
 from advisor.recommend.ranking.demand import Demand, classify_demand, sum_fixed_stateful_vcpus
 from advisor.recommend.ranking.preferences import get_threshold
 from advisor.recommend.stages.choice import Choice, fall_back, keep, prefer
+from advisor.text import lower_first_word, pluralize
 
 _NODE_GROUPS: Final = NodeAutoscaler.CLUSTER_AUTOSCALER.value
 _KARPENTER: Final = NodeAutoscaler.KARPENTER.value
@@ -41,7 +41,7 @@ def choose_by_demand(design: Design) -> Choice:
         )
         return Choice(_KARPENTER, reason, rival=_AUTO_MODE)
     estimated = "an estimated " if has_estimated_vcpus(design, bundled()) else ""
-    requests = f"The pods request {estimated}{vcpus:,g} vCPU{'' if vcpus == 1 else 's'}"
+    requests = f"The pods request {estimated}{vcpus:,g} {pluralize('vCPU', vcpus)}"
     if any(shape.lacks_requests for shape in design.workload.shapes):
         requests = f"With assumed values for missing requests, {lower_first_word(requests)}"
     reasons = {

@@ -23,7 +23,7 @@ from advisor.report.architecture.grouping import (
     ResourceGroup,
 )
 from advisor.report.architecture.model import Area, Member, Part, Symbol
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 
 _UNKNOWN_INSTANCES: Final = "instances unknown"
 _NODE_GROUP_KINDS: Final = {
@@ -166,7 +166,7 @@ def _count_nodes(pool: NodePool, group: ResourceGroup, design: Design) -> tuple[
 def _qualify_briefly(known: Knowledge, instance_types: str) -> str:
     if known.certainty is Certainty.UNKNOWN:
         return "type unknown"
-    return instance_types and model.ASSUMED * known.is_stand_in + instance_types
+    return instance_types and model.mark_if_assumed(instance_types, known.is_stand_in)
 
 
 def _describe_node_group(pool: NodePool, group: ResourceGroup, design: Design) -> str:

@@ -58,12 +58,14 @@ def describe_architecture(
     merged = names[max_node_groups - 1 :] if max_node_groups and names[max_node_groups:] else []
     groups = group_resources(evaluation, merged)
     nodes = network_parts.get_node_subnet_role(design, plan)
-    known = has_known_instances(design)
     parts: list[Part] = [
         *network_parts.build_load_balancers(groups, design, plan),
         *compute_parts.build_bastion(groups, nodes),
         *compute_parts.build_control_plane(groups, design, nodes),
-        *(compute_parts.build_node_groups(groups, design, nodes, merged) if known else ()),
+    ]
+    if has_known_instances(design):
+        parts += compute_parts.build_node_groups(groups, design, nodes, merged)
+    parts += [
         *compute_parts.build_volumes(groups, design, nodes),
         *network_parts.build_endpoints(groups, design, nodes),
         # Last in its row, so that the arrows from the private subnets cross no other part.

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from advisor import scenarios
 from advisor.cost.lines import Line
 from advisor.model.vocabulary import SubnetRole
-from advisor.report.layout.amounts import format_usd
+from advisor.text import format_usd
 
 # The keys of the parts and frames that other modules refer to.
 ASSUMED: Final = "~"
@@ -36,6 +36,11 @@ INTERFACE_ENDPOINTS: Final = "interface-endpoints"
 GATEWAY_ENDPOINTS: Final = "gateway-endpoints"
 REGION: Final = "region"
 SERVICES: Final = "services"
+
+
+def mark_if_assumed(text: str, is_assumed: bool) -> str:
+    """Return ``text``, after the mark for assumptions if it is assumed."""
+    return ASSUMED + text if is_assumed else text
 
 
 class Area(Enum):
@@ -108,7 +113,7 @@ class PartCost:
         return any(line.is_assumed for line in self.lines)
 
     def __str__(self) -> str:
-        amount = f"{ASSUMED * self.is_assumed}{format_usd(self.usd)}/mo"
+        amount = mark_if_assumed(f"{format_usd(self.usd)}/mo", self.is_assumed)
         if self.complete:
             return amount
         return f"at least {amount}" if self.usd else "unpriced"

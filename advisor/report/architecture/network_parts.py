@@ -21,7 +21,7 @@ from advisor.plan.resources import BalancerSize, EndpointSize, ResourceKind
 from advisor.report.architecture import model
 from advisor.report.architecture.grouping import ResourceGroup
 from advisor.report.architecture.model import NORMAL, Area, Member, Part, Status, SubnetRow, Symbol
-from advisor.report.layout.text import capitalize_first, format_count
+from advisor.text import capitalize_first, format_count, pluralize
 
 _BALANCERS: Final = (
     (model.INGRESS_BALANCER, "Ingress load balancer", LOAD_BALANCER_FIELDS),
@@ -73,7 +73,7 @@ def build_subnet_rows(design: Design, plan: Plan, parts: list[Part]) -> Iterator
         addresses = needed | {zone: ", ".join(each) for zone, each in found.items()}
         if addresses:
             is_assumed = role is nodes and is_stand_in(design, "network.node_subnets")
-            title = f"{model.ASSUMED * is_assumed}{capitalize_first(role.value)} subnet"
+            title = model.mark_if_assumed(f"{capitalize_first(role.value)} subnet", is_assumed)
             yield SubnetRow(role, title, addresses)
     by_zone: dict[str, list[str]] = {}
     for pods in list_pod_subnets(design):
@@ -116,7 +116,7 @@ def build_load_balancers(
             symbol=Symbol.BALANCER,
             place=SubnetRole.PUBLIC if first.public else inside,
             zones=first.zones,
-            brief=f"{model.ASSUMED * is_assumed}{kinds}, {_name_scheme(first)}",
+            brief=model.mark_if_assumed(f"{kinds}, {_name_scheme(first)}", is_assumed),
             cost=group.cost,
         )
 
@@ -138,7 +138,7 @@ def build_nat(groups: Mapping[str, ResourceGroup], design: Design) -> Iterator[P
     count = group.count(ResourceKind.NAT_GATEWAY)
     is_assumed = False
     if members:
-        title, detail = "NAT gateways" if count > 1 else "NAT gateway", "egress to the internet"
+        title, detail = pluralize("NAT gateway", count), "egress to the internet"
     elif any(each.name == REGIONAL_NAT for each in gateways):
         title, detail = "Regional NAT gateway", format_count(count, "AZ")
     elif gateways:

@@ -46,7 +46,8 @@ def wrap_to_width(text: str, font: Font, width: int) -> tuple[str, ...]:
     lines: list[str] = []
     for word in printable(" ".join(text.split()), _LONGEST).split():
         for index, piece in enumerate(_split_word(word, font, width)):
-            joined = f"{lines[-1]}{'' if index else ' '}{piece}" if lines else ""
+            gap = "" if index else " "
+            joined = f"{lines[-1]}{gap}{piece}" if lines else ""
             if lines and measure_text(joined, font) <= width:
                 lines[-1] = joined
             else:

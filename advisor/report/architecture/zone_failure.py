@@ -33,7 +33,7 @@ def mark_zone_failure(
     return architecture._replace(
         zones=tuple(z._replace(status=_LOST) if z.name == zone else z for z in architecture.zones),
         parts=tuple(_mark_part(part, zone) for part in architecture.parts),
-        failure=f"{model.ASSUMED * is_assumed}{zone} is down",
+        failure=model.mark_if_assumed(f"{zone} is down", is_assumed),
         outcomes=outcomes,
     )
 

@@ -24,7 +24,6 @@ from advisor.model import paths
 from advisor.model.text import printable
 from advisor.report.changes.edit_effects import describe_edit_effects, list_rollout_steps
 from advisor.report.layout.screen import Cell, Screen, Style, join_blocks
-from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.wording.fields import name_setting
 from advisor.report.wording.findings import finding_lines, format_position
 from advisor.report.wording.losses import loss_data
@@ -45,6 +44,7 @@ from advisor.report.wording.repairs import (
 )
 from advisor.rules import Severity
 from advisor.rules.architecture import ENVIRONMENT_PATH
+from advisor.text import capitalize_first, format_count, join_words, pluralize
 
 if TYPE_CHECKING:
     from advisor.actions.loading.cluster import Cluster
@@ -283,7 +283,7 @@ def _format_field_edits(
         changes = [f"{name_setting(edit.path)} at {printable(edit.where, 300)}" for edit in same]
         lines = list(dict.fromkeys(edit.where.partition(_LINE)[2] for edit in same))
         if len(same) > _MAX_SEPARATE_GROUPS and all(map(str.isdecimal, lines)):
-            place = f"{printable(file, 300)}, line{'s' * (len(lines) > 1)} {join_words(lines)}"
+            place = f"{printable(file, 300)}, {pluralize('line', len(lines))} {join_words(lines)}"
             setting = name_setting(generalize_path(same[0].path))
             changes = [f"{setting} of {len(same)} node groups at {place}"]
         for change in changes:

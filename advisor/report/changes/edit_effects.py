@@ -12,9 +12,9 @@ from advisor.formats.editing.rollout import Rollout
 from advisor.formats.reader_context import slugify_name
 from advisor.model.text import printable
 from advisor.model.vocabulary import EtcdTopology
-from advisor.report.layout.text import join_words
 from advisor.report.wording.repairs import describe_unapplied, format_added_finding
 from advisor.store.designs import DesignStore
+from advisor.text import join_words, pluralize
 
 
 def describe_edit_effects(effects: EditEffects) -> Iterator[str]:
@@ -83,5 +83,5 @@ def _describe_replaced_nodes(transition: Transition, renamed: set[str]) -> Itera
         yield f"Applying the edit replaces {nodes}."
     for verb, is_removed in (("replaces", False), ("removes", True)):
         if names := [f'"{printable(g.name)}"' for g in groups if (g.new is None) == is_removed]:
-            subject = f"node group{'s' * (len(names) > 1)} {join_words(names)}"
+            subject = f"node {pluralize('group', len(names))} {join_words(names)}"
             yield f"Applying the edit {verb} every node of {subject}."

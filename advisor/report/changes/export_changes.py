@@ -15,7 +15,6 @@ from advisor.actions.export_history.changes import (
     read_difference,
     widen_change,
 )
-from advisor.actions.loading.workload_gaps import join_names
 from advisor.changes.update_behavior import UpdateBehavior
 from advisor.formats.exporting.folder import README
 from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT, STEP_SCRIPTS, get_folder_plan
@@ -33,9 +32,9 @@ from advisor.model.queries.ingress_traffic import list_public_defaults
 from advisor.plan.traffic.replication import list_additional_cluster_regions
 from advisor.report.changes.node_pool_counts import name_exported_setting, omit_repeated_minimums
 from advisor.report.layout.screen import Screen, Style
-from advisor.report.layout.text import format_count
 from advisor.report.wording.fields import name_setting
 from advisor.store.output_folder import COPIES_FOLDER
+from advisor.text import format_count, join_first
 
 if TYPE_CHECKING:
     from advisor.actions.export.folder import FolderUpdate
@@ -57,7 +56,7 @@ def describe_changes(update: FolderUpdate, said: Collection[str] = ()) -> Iterat
     if update.new_cluster_reasons:
         yield from describe_new_cluster(update.new_cluster_reasons)
     if update.kept_fields:
-        kept = join_names(list(map(name_setting, update.kept_fields)), _MAX_FIELDS)
+        kept = join_first(list(map(name_setting, update.kept_fields)), _MAX_FIELDS)
         yield (
             f"The folder keeps its values of {kept}, because today's defaults would interrupt "
             "traffic. Only the folder's design has them, so run k8s-advisor check on the folder "
@@ -108,7 +107,7 @@ def describe_changed_files(update: FolderUpdate) -> Iterator[str]:
     """Yield a line that names the files which differ from the folder's, if it had an export."""
     names = sorted((name for name, _ in update.new_contents), key=_rank_file)
     if names and not update.is_first:
-        yield f"Changed files: {join_names(names, _MAX_FILES)}."
+        yield f"Changed files: {join_first(names, _MAX_FILES)}."
 
 
 def _rank_file(name: str) -> tuple[bool, str]:

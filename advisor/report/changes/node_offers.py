@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Screen
 from advisor.report.wording.totals import format_monthly_total
+from advisor.text import format_dollars
 
 if TYPE_CHECKING:
     from advisor.actions.export.node_offers import Derivation, KeptNodes

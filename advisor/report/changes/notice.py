@@ -7,20 +7,23 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor.actions.export.file_effects import FileEffects, describe_file_effects
 from advisor.actions.export.folder_files import are_only_readmes
-from advisor.actions.loading.workload_gaps import join_names
 from advisor.changes import Loss, LossKind
 from advisor.changes.update_behavior import FieldUpdate, UpdateBehavior
 from advisor.cost import Bill
 from advisor.errors import AdvisorError
 from advisor.model.derived_fields import NODE_GROUPS
-from advisor.model.dollars import format_dollar_change, subtract_rounded
 from advisor.report.changes.export_changes import iter_undeployed_changes, list_changed_needs
 from advisor.report.changes.node_pool_counts import name_exported_setting, omit_repeated_minimums
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Screen, Style
-from advisor.report.layout.text import format_count
 from advisor.report.wording.outages import name_event
 from advisor.report.wording.totals import explain_unknown_difference, format_total
+from advisor.text import (
+    format_count,
+    format_dollar_change,
+    format_dollars,
+    join_first,
+    subtract_rounded,
+)
 
 if TYPE_CHECKING:
     from advisor.actions.editing.verified_edit import VerifiedEdit
@@ -134,7 +137,7 @@ def build_edit_notice(edit: VerifiedEdit) -> Notice:
 
 def _name_settings(paths: Sequence[str], exported: Design | None = None) -> str:
     names = (name_exported_setting(exported, path) for path in paths)
-    return join_names(list(dict.fromkeys(names)), _MAX_SETTINGS)
+    return join_first(list(dict.fromkeys(names)), _MAX_SETTINGS)
 
 
 def _list_effects(

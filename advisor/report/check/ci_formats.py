@@ -29,7 +29,6 @@ from advisor.report.check.ci_results import (
     sanitize_to_one_line,
     strip_control_characters,
 )
-from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.wording.findings import QUESTIONS_HEADING, describe_rejecting_tools
 from advisor.report.wording.gaps import describe_gaps, serialize_gap
 from advisor.report.wording.rules import (
@@ -39,6 +38,7 @@ from advisor.report.wording.rules import (
     source_data,
 )
 from advisor.rules import BROKEN_RULE, Finding, Rule, Severity, select_findings_with_questions
+from advisor.text import capitalize_first, format_count
 
 SARIF_SCHEMA_URL: Final = (
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
@@ -92,24 +92,25 @@ def _build_sarif_rule(finding: Finding, rule: Rule | None) -> dict[str, Any]:
         )  # loads every format
 
         rule = load_checks().get(finding.rule) or describe_finding(finding)
+    properties: dict[str, Any] = {
+        "tags": [rule.area],
+        "problem.severity": _PROBLEM_SEVERITIES[rule.severity],
+        "severity": rule.severity.value,
+        "status": rule.status.value,
+        "sources": [source_data(each) for each in rule.sources],
+        "refusedBy": [
+            {"tool": each.tool, "since": each.since, "note": each.note} for each in rule.refused_by
+        ],
+    }
+    if page:
+        properties["documentation"] = page
     return {
         "id": rule.id,
         "shortDescription": {"text": sanitize_to_one_line(rule.title) or rule.id},
         "fullDescription": {"text": sanitize_to_one_line(rule.why) or rule.id},
         "help": {"text": help_text(rule), "markdown": help_markdown(rule)},
         "defaultConfiguration": {"level": _LEVELS[rule.severity]},
-        "properties": {
-            "tags": [rule.area],
-            "problem.severity": _PROBLEM_SEVERITIES[rule.severity],
-            "severity": rule.severity.value,
-            "status": rule.status.value,
-            "sources": [source_data(each) for each in rule.sources],
-            "refusedBy": [
-                {"tool": each.tool, "since": each.since, "note": each.note}
-                for each in rule.refused_by
-            ],
-            **({"documentation": page} if page else {}),
-        },
+        "properties": properties,
     }
 
 
@@ -244,9 +245,11 @@ def _build_sarif_error_notification(design: UnreadableDesign) -> dict[str, Any]:
 
 
 def _build_sarif_design_summary(design: CheckedDesign) -> dict[str, Any]:
+    identity = {"design": design.name}
+    if design.deployment:
+        identity["deployment"] = design.deployment
     return {
-        "design": design.name,
-        **({"deployment": design.deployment} if design.deployment else {}),
+        **identity,
         "asOf": design.today.isoformat(),
         "passed": len(design.passed),
         "notEvaluated": [

@@ -1,1 +1,4 @@
-"""Render cost estimates, prices and the comparison with an AWS bill."""
+"""Render cost estimates, prices and the comparison with an AWS bill.
+
+Start with ``estimate``.
+"""

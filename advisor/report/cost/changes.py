@@ -13,10 +13,8 @@ from advisor.cost.sensitivity import AssumptionSensitivity
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.report.cost.prices import label_price_kind
-from advisor.report.layout.amounts import format_signed_usd, format_usd
 from advisor.report.layout.columns import GAP, measure_columns
 from advisor.report.layout.screen import DEFAULT_SCREEN, DEFAULT_WIDTH, Screen, Style
-from advisor.report.layout.text import format_count
 from advisor.report.wording.findings import format_design_header
 from advisor.report.wording.scenarios import describe_change
 from advisor.report.wording.totals import (
@@ -27,6 +25,7 @@ from advisor.report.wording.totals import (
     total_data,
 )
 from advisor.scenarios import list_differences
+from advisor.text import format_count, format_signed_usd, format_usd
 
 _MARGIN: Final = "  "
 _MONTHS: Final = 12

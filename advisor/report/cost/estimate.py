@@ -13,7 +13,7 @@ from advisor.catalog.freshness import is_stale, max_age_days, summarize_freshnes
 from advisor.cost import Bill, Line
 from advisor.cost.assumed_usage import AssumedUsage
 from advisor.cost.charges import Charge
-from advisor.cost.lines import format_plain_number, format_unit_price
+from advisor.cost.lines import format_plain_number
 from advisor.cost.omissions import list_gaps
 from advisor.cost.views import CostGrouping, Period, get_component_name, group_cost_lines
 from advisor.evaluate import Evaluation
@@ -25,7 +25,6 @@ from advisor.model.markdown import (
 from advisor.model.text import printable
 from advisor.report.cost.prices import label_price_kind
 from advisor.report.import_report import format_assumed_values, get_assumed_values
-from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.columns import GAP, measure_columns
 from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style, join_blocks
 from advisor.report.wording.findings import format_design_header
@@ -35,6 +34,7 @@ from advisor.report.wording.totals import (
     describe_total,
     total_data,
 )
+from advisor.text import format_unit_price, format_usd
 
 _UNVERIFIED_SOURCE: Final = "not checked against an AWS source; verify before use"
 
@@ -124,7 +124,7 @@ class CostViewOptions:
         """Format an amount. Hourly amounts get five decimals so that small ones stay visible."""
         if usd is None or self.per is not Period.HOUR:
             return format_usd(usd)
-        return f"${usd:,.5f}"
+        return format_usd(usd, places=5)
 
 
 def bill_text(
@@ -461,7 +461,8 @@ def _format_sum_expression(section: Sequence[Line]) -> str:
 
 def _format_markdown_totals(bill: Bill, usage: AssumedUsage | None, idle_usd: Decimal) -> list[str]:
     rows = [(str(name), str(amount)) for name, amount in bill.by_category().items()]
-    rows.append(("**Total**", f"**{'at least ' * bill.is_lower_bound}{bill.total}**"))
+    qualifier = "at least " if bill.is_lower_bound else ""
+    rows.append(("**Total**", f"**{qualifier}{bill.total}**"))
     total = format_markdown_rows(("Category", "USD"), rows, right=(1,))
     assumed = usage and describe_assumed_usage(usage, idle_usd=idle_usd)
     for note in filter(None, (assumed, *describe_total(bill))):

@@ -12,7 +12,7 @@ from advisor.cost.charges import Category
 from advisor.cost.control_planes import ControlPlaneCost
 from advisor.cost.estimate import Bill
 from advisor.cost.excluded_charges import ExcludedCharge
-from advisor.cost.lines import format_plain_number, format_unit_price
+from advisor.cost.lines import format_plain_number
 from advisor.cost.outlook import CostOutlook, EksSupportChange, EndpointSavings, ScaleToZeroSavings
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design, cluster_exists
@@ -26,14 +26,13 @@ from advisor.plan.capacity.sizing import ResourceAmounts
 from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.report.cost.prices import label_price_kind
-from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.screen import DEFAULT_SCREEN, Screen
-from advisor.report.layout.text import format_count
 from advisor.report.wording.findings import format_design_header
 from advisor.report.wording.totals import (
     FormatUsd,
     format_monthly_total,
 )
+from advisor.text import format_count, format_unit_price, format_usd, pluralize
 
 _UNIT_ENDS: Final = re.compile(r"[ ,]*\(| in us-east-1")
 _SUGGESTED_TERM_YEARS: Final = 1
@@ -262,7 +261,7 @@ def _describe_unit_costs(bill: Bill, outlook: CostOutlook) -> Iterator[str]:
 def _describe_commitments(outlook: CostOutlook) -> Iterator[str]:
     for each in outlook.commitments:
         number = format_plain_number(each.machines)
-        instances = f"{number} instance{'' if each.machines == 1 else 's'}"
+        instances = f"{number} {pluralize('instance', each.machines)}"
         saved, month = f"{format_usd(abs(each.saved_usd))}/month", each.break_even_month
         if each.estimated:
             saved += " (estimated)"
@@ -317,7 +316,7 @@ def _describe_vpc_endpoint_savings(case: EndpointSavings) -> str:
 
 
 def _format_months(months: int | None) -> str:
-    return f"{months} {'month' if months == 1 else 'months'}"
+    return f"{months} {pluralize('month', months or 0)}"
 
 
 def outlook_data(outlook: CostOutlook) -> dict[str, Any]:

@@ -13,7 +13,7 @@ from advisor.catalog import Price, ProvenanceKind
 from advisor.catalog.freshness import format_share, max_age_days
 from advisor.catalog.regions import NOTABLE_PERCENT, PriceCoverage, RegionPriceDiff, UnitPriceChange
 from advisor.report.layout.screen import DEFAULT_SCREEN, Screen, Style
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 
 _MAX_SHOWN_CHANGES = 40
 

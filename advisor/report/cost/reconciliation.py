@@ -10,10 +10,9 @@ from advisor.actions.reconcile_bill import BillResult
 from advisor.billing.reconciliation import Cause, ChargeComparison, Reconciliation, Scope
 from advisor.billing.statement import BilledItem
 from advisor.model.text import printable
-from advisor.report.layout.amounts import format_dollars, format_usd
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.layout.text import format_count, join_words, lowercase_first
 from advisor.report.wording.gaps import describe_design_gaps
+from advisor.text import format_count, format_dollars, format_usd, join_words, lowercase_first
 
 _SCOPE_LABELS: Final = {
     Scope.CLUSTER: "This cluster",

@@ -1,1 +1,4 @@
-"""Render simulated failures, downtime estimates and game days."""
+"""Render simulated failures, downtime estimates and game days.
+
+Start with ``whatif``.
+"""

@@ -18,7 +18,7 @@ from advisor.evaluate import Evaluation
 from advisor.model.imported.assumed_fields import knowledge, mark_assumed
 from advisor.model.text import printable
 from advisor.report.import_report import format_assumed_values, get_assumed_values
-from advisor.report.layout.lists import format_list, join_sentences
+from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Row, Screen, Style, join_blocks
 from advisor.report.wording import downtime
 from advisor.report.wording.gaps import (
@@ -27,6 +27,7 @@ from advisor.report.wording.gaps import (
 )
 from advisor.report.wording.scenarios import describe_result, name_failure, scenario_data
 from advisor.scenarios import ScenarioResults
+from advisor.text import join_sentences
 
 _TARGET_OUTCOME_LABELS: Final = {
     TargetOutcome.MET: "The estimate does not rule it out, and cannot confirm it",
@@ -69,7 +70,7 @@ def summarize_availability(evaluation: Evaluation, screen: Screen, environment: 
         for term in terms[:_MAX_SUMMARY_CAUSES]
     ]
     header = ("Cause", "Downtime", "How often and how long", "Depends on the design")
-    assumed = " and on values that the input does not state" * bool(design.origin.assumed)
+    assumed = " and on values that the input does not state" if design.origin.assumed else ""
     notes = (
         join_sentences(
             f"{downtime.format_api_downtime(evaluation.availability)}.",

@@ -114,7 +114,8 @@ def _format_step(number: int, step: RunbookStep) -> Iterator[str]:
     yield f"## {number}. {step.title}"
     yield ""
     yield f"Affects: {step.touches}"
-    yield from ("", step.note) if step.note else ()
+    if step.note:
+        yield from ("", step.note)
     yield from ("", *_format_commands(step.run), "")
     yield "Expected result:"
     yield from (f"- {sight}" for sight in step.see)

@@ -8,10 +8,10 @@ from typing import Any, Final
 from advisor.model.text import printable
 from advisor.plan.placement.simulation import Method
 from advisor.report.layout.screen import Screen, Style
-from advisor.report.layout.text import format_count
 from advisor.report.wording.scheduling import describe_unmodeled, pending_data
 from advisor.scenarios.rescheduling import Rescheduling
 from advisor.scheduling import BlockedEviction, EvictionCause
+from advisor.text import format_count, join_first, pluralize
 from advisor.whatif.drains import DrainSimulation
 
 _MAX_NAMED: Final = 3
@@ -45,8 +45,7 @@ _DRAIN_TEXTS: Final = {
 
 def name_workloads(names: Sequence[str]) -> str:
     """Return the first few names, and the number of the others."""
-    hidden = len(names) - _MAX_NAMED
-    return printable(", ".join(names[:_MAX_NAMED]) + f" and {hidden} more" * (hidden > 0), 1_000)
+    return printable(join_first(names, _MAX_NAMED), 1_000)
 
 
 def list_rescheduling_notes(found: Rescheduling | None) -> list[str]:
@@ -116,9 +115,8 @@ def drains_data(found: DrainSimulation) -> dict[str, Any]:
 def _describe_block(block: BlockedEviction) -> str:
     reason, fix = _DRAIN_TEXTS[block.cause]
     reason = reason.format(unscalable=block.pods.shape.budgets[0].unscalable)
-    budgets = ("PDBs " if len(block.budgets) > 1 else "PDB ") + " and ".join(
-        f'"{name}"' for name in block.budgets
-    )
+    names = " and ".join(f'"{name}"' for name in block.budgets)
+    budgets = f"{pluralize('PDB', len(block.budgets))} {names}"
     return printable(
         f"{block.pods.shape.name}: blocked by {budgets}, because {reason}. {fix}", 2_000
     )

@@ -11,7 +11,6 @@ from advisor.changes import describe_losses
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.model.design_gaps import list_input_gaps
-from advisor.model.dollars import format_dollar_change
 from advisor.model.gaps import GapKind
 from advisor.model.queries.zone_goals import get_zone_loss_capacity
 from advisor.model.text import printable
@@ -32,6 +31,7 @@ from advisor.report.wording.scenarios import (
 )
 from advisor.scenarios import Outcome
 from advisor.scenarios.outcomes import ServiceHealth
+from advisor.text import format_dollar_change
 from advisor.topology import WeakPoint
 from advisor.whatif import FailureSimulation, OutageMitigation
 

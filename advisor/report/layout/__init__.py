@@ -1,1 +1,4 @@
-"""Lay out text for a terminal. Nothing here knows about clusters."""
+"""Lay out text for a terminal. Nothing here knows about clusters.
+
+Start with ``screen``.
+"""

@@ -1,4 +1,4 @@
-"""Format titled lists, and the closing notes of a summary."""
+"""Format titled lists."""
 
 from __future__ import annotations
 
@@ -11,8 +11,3 @@ def format_list(title: str, items: Iterable[str], screen: Screen) -> list[str]:
     """Format a title and its indented items. A list without items has no lines."""
     lines = [line for item in items for line in screen.wrap(item, indent="  ", hanging="  ")]
     return screen.wrap(title, Style.BOLD) + lines if lines else []
-
-
-def join_sentences(*sentences: str) -> str:
-    """Join sentences into one paragraph, skipping empty ones."""
-    return " ".join(filter(None, sentences))

@@ -9,10 +9,10 @@ from advisor.evaluate import Evaluation
 from advisor.report.architecture import build_architecture, lay_out_diagram, render_svg
 from advisor.report.document import ListBlock, Paragraph, TableBlock
 from advisor.report.layout.screen import Cell
-from advisor.report.layout.text import join_words
 from advisor.report.record.html import escape_html, render_block, render_page
 from advisor.report.summary.comparison_rows import TableRow, mark_outcome
 from advisor.report.summary.comparison_table import TRANSITIONS, ComparisonTable
+from advisor.text import join_words
 
 _MAX_NODE_GROUPS: Final = 5
 _MAX_DIAGRAMS_IN_ROW: Final = 3

@@ -8,7 +8,7 @@ from typing import Final
 from advisor.actions.problem_order import rank_problems
 from advisor.decisions import Step
 from advisor.evaluate import Evaluation
-from advisor.plan.addresses import table as address_table
+from advisor.plan.addresses import table
 from advisor.report.architecture import build_architecture
 from advisor.report.document import (
     Block,
@@ -125,7 +125,7 @@ def _iter_appendix_sections(
     yield "Requirements", build_settings_table(design, Step.WHAT_FOR)
     yield "Alternatives", _note_stand_ins(evaluation, build_alternatives(session, context.catalog))
     yield "Irreversible decisions", build_irreversible_decisions(design)
-    yield address_table.TITLE, build_address_plan(design, context.catalog)
+    yield table.TITLE, build_address_plan(design, context.catalog)
     yield "Cost line items", build_cost_lines(evaluation)
     yield (
         "AZ failure in detail",

@@ -18,11 +18,11 @@ from advisor.report.document import (
     Paragraph,
     TableBlock,
 )
-from advisor.report.layout.amounts import format_usd
 from advisor.report.wording.totals import (
     describe_total,
     format_total,
 )
+from advisor.text import format_usd
 
 
 def build_cost_summary(evaluation: Evaluation) -> Iterator[Block]:
@@ -32,7 +32,7 @@ def build_cost_summary(evaluation: Evaluation) -> Iterator[Block]:
     rows = [
         (
             _label_part(part),
-            f"{'at least ' * part.is_partial[0]}{format_usd(part.amounts[0])}",
+            ("at least " if part.is_partial[0] else "") + format_usd(part.amounts[0]),
             "unknown" if is_incomplete or not bill.total else f"{part.amounts[0] / bill.total:.0%}",
         )
         for part in sorted(parts, key=lambda part: -part.amounts[0])

@@ -14,11 +14,11 @@ from advisor.report.document import (
     Paragraph,
     TableBlock,
 )
-from advisor.report.layout.text import capitalize_first, join_words
 from advisor.report.wording.effects import describe_effect
 from advisor.report.wording.outages import OUTAGE_RISK, describe_outage, suggest_scenario
 from advisor.rules import Finding, RuleBook, select_findings_with_questions
 from advisor.session import Session
+from advisor.text import capitalize_first, join_words
 
 _MAX_WORST_PROBLEMS: Final = 3
 

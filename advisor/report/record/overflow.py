@@ -8,7 +8,7 @@ from math import ceil
 from typing import Final
 
 from advisor.report.document import Block, Paragraph, Section, TableBlock
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 
 _CHARACTERS_PER_LINE: Final = 105
 """A cautious figure for a table on A4 or Letter paper. A page holds about 65 such lines."""

@@ -25,7 +25,6 @@ from advisor.report.document import (
     Paragraph,
 )
 from advisor.report.import_report import format_assumed_values
-from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.record.finding_sections import build_worst_problems
 from advisor.report.wording.departures import title_departure
 from advisor.report.wording.findings import describe_platform, summarize_finding_counts
@@ -41,6 +40,7 @@ from advisor.report.wording.totals import (
     describe_total,
     format_total,
 )
+from advisor.text import capitalize_first, format_count, join_first, join_words
 
 _MAX_NAMED: Final = 4
 _RESULTS: Final = {True: "met", False: "missed", None: "unknown"}
@@ -105,12 +105,10 @@ def _summarize_requirements(evaluation: Evaluation) -> KeyFigure:
 
 def _summarize_departures(departures: Sequence[Departure]) -> KeyFigure:
     titles = [title_departure(departure) for departure in departures]
-    if len(titles) > _MAX_NAMED:
-        titles[_MAX_NAMED:] = [f"{len(titles) - _MAX_NAMED} more"]
     return KeyFigure(
         "Recommendations",
         capitalize_first(format_count(len(departures), "departure")),
-        join_words(titles) or "among the architecture decisions",
+        join_words(titles, limit=_MAX_NAMED) or "among the architecture decisions",
     )
 
 
@@ -177,8 +175,7 @@ def _describe_single_points_of_failure(evaluation: Evaluation, architecture: Arc
         return "Single points of failure at peak load are unknown."
     if not names:
         return "No single AZ, node or NAT gateway failure takes the cluster down."
-    more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
-    return f"Single points of failure at peak load: {', '.join(names[:_MAX_NAMED])}{more}."
+    return f"Single points of failure at peak load: {join_first(names, _MAX_NAMED)}."
 
 
 def build_author_description(design: Design) -> Iterator[Block]:

@@ -8,8 +8,8 @@ from typing import Any, Final
 
 from advisor.evaluate import Evaluation
 from advisor.recommend.ranking.objectives import compute_objectives
-from advisor.report.layout.amounts import format_usd
 from advisor.report.wording import downtime
+from advisor.text import format_usd
 
 TABLE_LEGEND: Final = (
     "Downtime (of the workloads) and API (downtime of the Kubernetes API) are in minutes per year, "

@@ -13,9 +13,8 @@ from advisor.evaluate import Evaluation
 from advisor.plan.traffic.replication import BACKUP_TRANSFER_PREFIX, backup_regions
 from advisor.recommend.answers.applying import get_question
 from advisor.recommend.proposals.proposing import Proposal, Proposals
-from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.text import join_words
 from advisor.sizing.spare_cost import estimate_spare_cost
+from advisor.text import format_dollars, join_words
 
 SUMMARIZED_ASSUMPTIONS: Final = 3
 

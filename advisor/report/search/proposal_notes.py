@@ -25,10 +25,10 @@ from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_c
 from advisor.plan.placement.simulation import Method, list_size_checks
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.proposals.proposing import DesignRequirements, Proposal, Proposals
-from advisor.report.layout.text import format_count
 from advisor.scheduling import PendingCause, PodSet
 from advisor.scheduling.bounds import find_limit_per_node, needs_own_node
 from advisor.scheduling.eligibility import iter_label_requirements
+from advisor.text import format_count, format_remainder, format_whole_dollars
 
 BACKUP_OPTION: Final = "ask --answer backup-regions"
 REPAIR_OPTION: Final = "ask --answer karpenter-node-repair"
@@ -138,7 +138,8 @@ def _describe_architecture(wishes: DesignRequirements, found: Proposals) -> str:
     if saving is None or found.recommended is None:
         return "Container images need amd64"
     share = saving / found.recommended.evaluation.bill.total
-    return f"Images need amd64; Graviton would save ${saving:,.0f}/month ({share:.0%})"
+    usd = format_whole_dollars(saving)
+    return f"Images need amd64; Graviton would save {usd}/month ({share:.0%})"
 
 
 def list_scheduling_notes(wishes: DesignRequirements, found: Proposals) -> list[str]:
@@ -269,5 +270,5 @@ def _iter_node_group_notes(wishes: DesignRequirements, proposal: Proposal) -> It
 
 def _join_some(texts: Iterable[str], separator: str = ", ") -> str:
     unique = list(dict.fromkeys(texts))
-    more = f" and {len(unique) - _MAX_NAMES:,} more" if len(unique) > _MAX_NAMES else ""
+    more = format_remainder(len(unique) - _MAX_NAMES)
     return separator.join(printable(each, 200) for each in unique[:_MAX_NAMES]) + more

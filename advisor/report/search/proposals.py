@@ -13,7 +13,6 @@ from advisor.cost.excluded_charges import describe_team_charge
 from advisor.decisions.needs.declarations import NEEDS
 from advisor.model.design import Design
 from advisor.model.documents.document import write_design
-from advisor.model.dollars import format_whole_dollars
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.text import printable
 from advisor.model.vocabulary import IpFamily, PoolKind, Purchase, ScenarioId
@@ -35,11 +34,6 @@ from advisor.recommend.ranking.platform_names import label_platform
 from advisor.report.layout.details import omit_repeats
 from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Screen, Style
-from advisor.report.layout.text import (
-    capitalize_first,
-    format_count,
-    join_words,
-)
 from advisor.report.search.figures import (
     FIGURE_HEADER,
     TABLE_LEGEND,
@@ -63,6 +57,14 @@ from advisor.report.wording.totals import (
 )
 from advisor.rules import Severity
 from advisor.scenarios import load_scenarios
+from advisor.text import (
+    capitalize_first,
+    format_count,
+    format_usd,
+    format_whole_dollars,
+    join_words,
+    pluralize,
+)
 
 SEARCH_SPACE: Final = (
     "The architecture follows from the requirements, and the nodes are sized afterwards. Node "
@@ -86,8 +88,7 @@ _REQUIREMENT_LABELS: Final = {
 
 def label_requirements(names: Iterable[str], conjunction: str = "and") -> str:
     """Join the display labels of requirements: `the budget and the tool choice`."""
-    *others, last = (_REQUIREMENT_LABELS.get(name, name) for name in names)
-    return f"{', '.join(others)} {conjunction} {last}" if others else last
+    return join_words([_REQUIREMENT_LABELS.get(name, name) for name in names], conjunction)
 
 
 def label_goal(title: str) -> str:
@@ -143,7 +144,7 @@ def describe_outcome(wishes: DesignRequirements, found: Proposals) -> list[str]:
     if found.closest is None or wishes.budget_usd is None:
         return [f"No design meets all requirements. {explain_why_no_design_fits(found)}"]
     bill = found.closest.evaluation.bill
-    budget = f"budget of ${wishes.budget_usd:,}/month"
+    budget = f"budget of {format_whole_dollars(wishes.budget_usd)}/month"
     lead = f"No design fits the {budget}."
     if found.affordable_pods:
         lead = f"The {budget} is enough for {format_count(found.affordable_pods, 'pod')}."
@@ -208,7 +209,7 @@ def describe_architecture(design: Design) -> str:
         format_count(len(design.placement.zones), "AZ"),
         f"{network.node_subnets} nodes",
         egress,
-        "IPv6, because IPv4 addresses would run out" * (network.ip_family == IpFamily.IPV6),
+        "IPv6, because IPv4 addresses would run out" if network.ip_family == IpFamily.IPV6 else "",
         *(f"a {second} cluster in {name}" for name in list_additional_cluster_regions(design)),
     ]
     return join_words([part for part in parts if part])
@@ -232,7 +233,9 @@ def describe_proposal_prices(wishes: DesignRequirements, found: Proposals) -> li
     named |= {_title_compromise(other, found): other.proposal for other in found.compromises}
     notes = describe_totals(named, [each.evaluation.bill for each in named.values()])
     if named and wishes.node_fee_usd:
-        notes.append(f"Includes ${wishes.node_fee_usd:,.2f}/month per node for licensed agents.")
+        notes.append(
+            f"Includes {format_usd(wishes.node_fee_usd)}/month per node for licensed agents."
+        )
     if named and wishes.commitment is Purchase.ON_DEMAND:
         notes.append("No Savings Plan is assumed. To add one: --commitment compute-savings-plan-1y")
     return notes
@@ -240,8 +243,12 @@ def describe_proposal_prices(wishes: DesignRequirements, found: Proposals) -> li
 
 def describe_requirements(wishes: DesignRequirements) -> str:
     """List the workload, Region, budget and required scenarios in one phrase."""
-    budget = f", budget ${wishes.budget_usd:,}/month" if wishes.budget_usd else ""
-    required = {*wishes.required_scenarios, *([ScenarioId.ZONE] if wishes.survive_zone else [])}
+    budget = ""
+    if wishes.budget_usd:
+        budget = f", budget {format_whole_dollars(wishes.budget_usd)}/month"
+    required = set(wishes.required_scenarios)
+    if wishes.survive_zone:
+        required.add(ScenarioId.ZONE)
     titles = [each.short_title for each in load_scenarios().values() if each.id in required]
     scenarios = f"; must survive: {', '.join(titles)}" if titles else ""
     values = wishes.needs
@@ -250,8 +257,8 @@ def describe_requirements(wishes: DesignRequirements) -> str:
             scenarios += f"; {need.summary(values[need.name])}"
     volumes = f", {wishes.volumes_gib:,} GiB of volumes" if wishes.volumes_gib else ""
     return (
-        f"{wishes.pods:,} pod{'' if wishes.pods == 1 else 's'} requesting "
-        f"{wishes.vcpus:,g} vCPU{'' if wishes.vcpus == 1 else 's'} "
+        f"{wishes.pods:,} {pluralize('pod', wishes.pods)} requesting "
+        f"{wishes.vcpus:,g} {pluralize('vCPU', wishes.vcpus)} "
         f"and {round(float(wishes.memory_gib), 2):,g} GiB{volumes} in {wishes.region}{budget}"
         f"{scenarios}"
     )
@@ -334,13 +341,12 @@ def describe_node_group(pool: NodePool, design: Design) -> str:
     """Return a node group's size, instance types, capacity type and placement constraints."""
     first, *others = pool.instance_types
     spot = _count_spot_nodes(pool, design)
-    mix = (
-        "Spot"
-        if spot == pool.desired and pool.spot_percent
-        else f"{spot:,} Spot"
-        if spot
-        else "On-Demand"
-    )
+    if spot == pool.desired and pool.spot_percent:
+        mix = "Spot"
+    elif spot:
+        mix = f"{spot:,} Spot"
+    else:
+        mix = "On-Demand"
     parts = [
         f"{pool.desired:,} x {first}",
         f"or {format_count(len(others), 'other type')}" if others else "",

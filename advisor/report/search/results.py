@@ -45,6 +45,7 @@ from advisor.rules import Severity
 from advisor.savings import Saving
 from advisor.savings.saving import MACHINES
 from advisor.scenarios import list_regressions
+from advisor.text import format_whole_dollars
 
 INTERRUPTED: Final = (
     "Search interrupted. The results are partial and omit the remaining platforms and Regions."
@@ -202,7 +203,7 @@ def _list_data_change(before: Evaluation, after: Evaluation) -> list[str]:
 
 def list_price_caveats(bill: Bill) -> list[str]:
     """Return the short phrases that qualify a total in a table row."""
-    without = format_without_commitment(bill, lambda usd: f"${usd:,.0f}")
+    without = format_without_commitment(bill, format_whole_dollars)
     return list(filter(None, (without, "estimated rates" if bill.estimated else "")))
 
 

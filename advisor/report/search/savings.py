@@ -12,14 +12,13 @@ from advisor.changes.update_behavior import UpdateBehavior
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.plan.capacity.required_sizes import is_workload_assumed
-from advisor.report.layout.amounts import format_usd
 from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Screen, Style
-from advisor.report.layout.text import format_count, join_words
 from advisor.report.wording.losses import loss_data
 from advisor.report.wording.repairs import describe_rollout
 from advisor.savings import Saving, SavingsList
 from advisor.savings.saving import Risk
+from advisor.text import format_count, format_usd, format_whole_dollars, join_words
 
 _ROLLOUT_RISKS: Final = {
     UpdateBehavior.UNKNOWN: "unknown rollout",
@@ -34,7 +33,7 @@ def describe_safe_total(
     """Return the headline: what the safe savings add up to."""
     total = ranked.safe_total
     if total is not None:
-        share = f" ({total.monthly_usd / now.bill.total:.0%})" * (not now.bill.is_lower_bound)
+        share = "" if now.bill.is_lower_bound else f" ({total.monthly_usd / now.bill.total:.0%})"
         subject = format_count(len(ranked.combined_ids), "safe change")
         amount = format_amount(total.monthly_usd)
         return f"Making {subject} saves {amount}/month{share}. No failure scenario gets worse."
@@ -57,7 +56,7 @@ def describe_budget(
     budget = now.design.goals.monthly_budget_usd
     if budget is None or ranked.safe_total is None or now.bill.fits_budget(budget):
         return ""
-    limit = f"the budget of ${budget:,}/month"
+    limit = f"the budget of {format_whole_dollars(budget)}/month"
     excess = now.bill.total - ranked.safe_total.monthly_usd - budget
     if excess > 0:
         return f"The safe savings miss {limit} by {format_amount(excess)}."
@@ -116,13 +115,14 @@ def describe_saving(saving: Saving, source: SavingSource | None = None) -> list[
     ]
     behavior, added = saving.assessment.update_behavior, saving.assessment.added_findings
     is_batch = len(candidate.settings) > 1
+    changes = "; ".join(f"{s.title}: {s.after}" for s in candidate.settings)
     facts = [
         ("Check that", " ".join(saving.confirm)),
         ("Caution", "; ".join(saving.cautions)),
         ("Scenarios", f"worse: {', '.join(worse)}" if worse else _describe_no_change(saving)),
         ("Adds", "; ".join(f"{found.rule} {found.title}" for found in added)),
         ("Nodes", "kept" if behavior is UpdateBehavior.IN_PLACE else describe_rollout(behavior)),
-        ("Changes", "; ".join(f"{s.title}: {s.after}" for s in candidate.settings) * is_batch),
+        ("Changes", changes if is_batch else ""),
         ("File", format_location(source) if source else ""),
         ("Also read by", ", ".join(source.shared_with) if source else ""),
         ("No diff", source.no_diff_reason if source else ""),
@@ -133,8 +133,9 @@ def describe_saving(saving: Saving, source: SavingSource | None = None) -> list[
 
 
 def _describe_no_change(saving: Saving) -> str:
-    needs_pods = is_workload_assumed(saving.evaluation.design)
-    return "none gets worse" + ", but some are unknown without the pods" * needs_pods
+    if is_workload_assumed(saving.evaluation.design):
+        return "none gets worse, but some are unknown without the pods"
+    return "none gets worse"
 
 
 def format_savings_details(savings: ClusterSavings, screen: Screen) -> Iterator[list[str]]:
@@ -153,9 +154,8 @@ def format_savings_details(savings: ClusterSavings, screen: Screen) -> Iterator[
 
 
 def _format_saving(saving: Saving, number: int, source: SavingSource, screen: Screen) -> list[str]:
-    heading = (
-        f"Save {format_usd(saving.monthly_usd)}/month ({saving.id}{', safe' * saving.is_safe})"
-    )
+    label = f"{saving.id}, safe" if saving.is_safe else saving.id
+    heading = f"Save {format_usd(saving.monthly_usd)}/month ({label})"
     lines = screen.wrap_after(f"{number:>4}  ", heading, Style.BOLD)
     for fact in (printable(saving.candidate.title, 200), *describe_saving(saving, source)):
         lines += screen.wrap(fact, indent=" " * 6, hanging="  ")
@@ -228,8 +228,8 @@ def _describe_total_saving(result: SavingsAdvice) -> Iterator[str]:
     worse = [change.scenario.short_title for change in result.total.assessment.worse_scenarios]
     effect = f"Worse: {', '.join(worse)}." if worse else "No failure scenario gets worse."
     amount = f"{format_usd(result.monthly_usd)}/month" if result.monthly_usd else "nothing"
-    is_partial = bool(result.total.assessment.transition.unapplied)
-    yield f"The diff{' alone' * is_partial} saves {amount}. {effect}"
+    subject = "The diff alone" if result.total.assessment.transition.unapplied else "The diff"
+    yield f"{subject} saves {amount}. {effect}"
     for name, size in result.unscaled_groups.items():
         yield (
             f"Terraform ignores the new desired size of {printable(name)}. Scale the group to "

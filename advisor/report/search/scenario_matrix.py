@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from decimal import Decimal
 from typing import NamedTuple
 
 from advisor.evaluate import Evaluation
@@ -15,6 +16,7 @@ from advisor.scenarios import (
     list_differences,
     list_required_scenarios,
 )
+from advisor.text import format_whole_dollars, pluralize
 
 
 class MatrixRow(NamedTuple):
@@ -71,7 +73,7 @@ def describe_scenario_changes(before: Evaluation, after: Evaluation) -> str:
         + ", ".join(
             change.scenario.short_title
             + qualify_change(change)
-            + " (required)" * (change.scenario.id in required)
+            + (" (required)" if change.scenario.id in required else "")
             for change in changes
         )
         for label, changes in (("worse", worse), ("better", better))
@@ -89,13 +91,14 @@ def describe_budget_fit(now: Evaluation, variants: Sequence[Evaluation]) -> str:
     budget = now.design.goals.monthly_budget_usd
     if budget is None or not variants:
         return ""
-    limit = f"the budget of ${budget:,}/month"
+    limit = f"the budget of {format_whole_dollars(budget)}/month"
     fitting = sum(variant.bill.fits_budget(budget) for variant in variants)
     if fitting == len(variants):
         return f"Every variant fits {limit}."
     if fitting:
-        return f"{fitting} of {len(variants)} variants fit{'s' * (fitting == 1)} {limit}."
+        return f"{fitting} of {len(variants)} variants {pluralize('fits', fitting, 'fit')} {limit}."
     excess = min(variant.bill.total for variant in variants) - budget
     if excess <= 0:
         return f"No variant is known to fit {limit}, because prices are missing."
-    return f"No variant fits {limit}. The closest is ${max(1, excess):,.0f} over."
+    over = format_whole_dollars(max(Decimal(1), excess))
+    return f"No variant fits {limit}. The closest is {over} over."

@@ -7,10 +7,8 @@ from typing import Any
 
 from advisor.actions.loading.workload_gaps import list_workload_gaps
 from advisor.formats.workloads import Application, WorkloadTotals
-from advisor.report.layout.text import (
-    format_count,
-)
 from advisor.report.wording.scheduling import loaded_workload_data
+from advisor.text import format_count
 
 
 def describe_workload(load: WorkloadTotals) -> list[str]:

@@ -10,7 +10,6 @@ from advisor.actions.fix.fixable import build_fix_arguments, list_fixable_findin
 from advisor.inputs import STDIN
 from advisor.model.text import printable
 from advisor.report.layout.screen import Cell, Screen, Style, join_blocks
-from advisor.report.layout.text import format_count
 from advisor.report.summary.cluster_heading import format_scheduling, title_cluster
 from advisor.report.summary.finding_list import (
     MEASURING_SCREEN,
@@ -35,6 +34,7 @@ from advisor.report.wording.scenarios import describe_required_capacity
 from advisor.report.wording.source_lines import quote_source
 from advisor.rules import Finding
 from advisor.rules.architecture import ENVIRONMENT_PATH
+from advisor.text import format_count
 
 _MAX_WAIVER_LIST_LENGTH: Final = 300
 

@@ -14,9 +14,7 @@ from advisor.model.markdown import escape_literal, escape_markdown, format_markd
 from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.report.cost.outlook import describe_undersizing
 from advisor.report.layout.columns import GAP
-from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.layout.text import format_count, join_words
 from advisor.report.summary.comparison_costs import build_cost_row
 from advisor.report.summary.comparison_problems import name_rule
 from advisor.report.summary.comparison_rows import (
@@ -30,6 +28,7 @@ from advisor.report.summary.comparison_rows import (
 from advisor.report.summary.comparison_table import ComparisonTable, Section
 from advisor.report.summary.total_caveats import describe_incomplete_prices
 from advisor.report.wording.gaps import GapSummary, summarize_gaps
+from advisor.text import format_count, join_sentences, join_words
 
 _IRREVERSIBLE_LEGEND: Final = "! = irreversible on a running cluster."
 _MIN_COLUMN_WIDTH: Final = 16

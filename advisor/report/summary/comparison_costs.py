@@ -12,12 +12,9 @@ from advisor.cost.assumed_usage import sum_assumed_usage
 from advisor.cost.lines import Line
 from advisor.cost.parts import CostPart, merge_cost_parts, sum_lines
 from advisor.evaluate import Evaluation
-from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
 from advisor.recommend.ranking.cost_change import compute_cost_change
-from advisor.report.layout.amounts import format_dollars, format_usd
 from advisor.report.layout.screen import Cell
-from advisor.report.layout.text import format_count
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH, NOT_APPLICABLE, TableRow
 from advisor.report.wording.totals import (
     describe_total,
@@ -25,6 +22,7 @@ from advisor.report.wording.totals import (
     name_commitments,
     name_exclusions,
 )
+from advisor.text import format_count, format_dollar_change, format_dollars, format_usd
 
 _ROUNDING: Final = "Rounding"
 
@@ -93,7 +91,7 @@ def _build_part_row(part: CostPart, comparable: Sequence[bool], baseline: int) -
         part.dollars, part.is_partial, comparable, strict=True
     ):
         change = usd - part.dollars[baseline] if is_comparable else 0
-        amount = format_dollar_change(usd) if usd < 0 else f"${usd:,}"
+        amount = format_usd(usd, places=0)
         cells.append(_build_cell(f"at least {amount}" if is_partial else amount, change))
     return TableRow(part.label, tuple(cells), _describe_differing_items(part))
 

@@ -10,11 +10,8 @@ from advisor.compare.risks import Risks, find_risks
 from advisor.cost_causes.part_causes import ExplainedPart
 from advisor.cost_causes.wording import describe_cause_as_clause, describe_causes
 from advisor.evaluate import Evaluation
-from advisor.model.dollars import format_dollar_change
-from advisor.model.sentences import lower_first_word
 from advisor.model.text import printable
 from advisor.recommend import Verdict
-from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
 from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.outages import name_event
@@ -24,6 +21,13 @@ from advisor.report.wording.scenario_outcomes import (
     name_times,
 )
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult
+from advisor.text import (
+    capitalize_first,
+    format_count,
+    format_dollar_change,
+    join_words,
+    lower_first_word,
+)
 
 _MAX_COMPONENTS: Final = 3
 _MAX_REASON_LENGTH: Final = 1_000

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from typing import Final
 
 from advisor.evaluate import Evaluation
-from advisor.model.dollars import format_whole_dollars
 from advisor.recommend.ranking.requirements import BUDGET, Requirement, list_requirements
 from advisor.report.layout.screen import Cell, Style
 from advisor.report.summary.comparison_rows import NOT_APPLICABLE, TableRow, build_scenario_row
 from advisor.scenarios import ScenarioId, ScenarioResult
+from advisor.text import format_whole_dollars
 
 _VERDICTS: Final = {
     True: Cell("met", Style.GOOD),

@@ -11,10 +11,10 @@ from advisor.compare import Comparison
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.report.layout.screen import Cell, Style
-from advisor.report.layout.text import format_count
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH, NOT_APPLICABLE, TableRow
 from advisor.report.summary.trade_offs import list_own_problems
 from advisor.rules import Finding, Severity
+from advisor.text import format_count
 
 _NOUNS: Final = {
     ProblemKind.BLOCKER: "error",

@@ -8,11 +8,11 @@ from typing import Final, NamedTuple
 from advisor.compare import find_scenario_differences
 from advisor.evaluate import Evaluation
 from advisor.report.layout.screen import Cell, Style
-from advisor.report.layout.text import lowercase_first
 from advisor.report.summary.trade_offs import describe_outcome
 from advisor.report.wording.scenarios import describe_impact, name_failure
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioId, ScenarioResult
+from advisor.text import lowercase_first
 
 MAX_VALUE_LENGTH: Final = 300
 NOT_APPLICABLE: Final = "-"

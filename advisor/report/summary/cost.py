@@ -29,15 +29,14 @@ from advisor.report.cost.outlook import (
     describe_undersizing,
     list_outlook_details,
 )
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.layout.text import format_count
 from advisor.report.summary.cluster_heading import format_scheduling, title_cluster
 from advisor.report.summary.total_caveats import describe_manual_charges
 from advisor.report.wording.findings import describe_platform
 from advisor.report.wording.gaps import summarize_design_gaps
 from advisor.report.wording.totals import append_exclusions, describe_assumed_usage, describe_total
 from advisor.sizing.spare_cost import estimate_spare_cost
+from advisor.text import format_count, format_dollars, pluralize
 
 _NOTABLE_STALE_SHARE: Final = Decimal("0.05")
 
@@ -49,7 +48,7 @@ def summarize_cost(result: CostResult, per: Period, screen: Screen) -> str:
     # Without the nodes of its NodePools, the total is only the bottom of a range.
     lacks_nodes = any(gap.kind is GapKind.NODES for gap in bill.omitted)
     others = ", ".join(outlook.other_clusters)
-    clusters = "cluster" if len(outlook.other_clusters) == 1 else "clusters"
+    clusters = pluralize("cluster", len(outlook.other_clusters))
     total = f"{title_cluster(result.cluster)}: {format_cost([bill], per)}/{per}"
     verdict = [
         *screen.wrap(append_exclusions(total, bill), Style.BOLD),

@@ -9,10 +9,10 @@ from advisor.actions.check.cluster import CheckResult
 from advisor.inputs import InputKind
 from advisor.model.text import printable
 from advisor.report.layout.screen import Cell, Screen, Style, clip_text
-from advisor.report.layout.text import format_count
 from advisor.report.wording.findings import SEVERITY_STYLES, format_position
 from advisor.report.wording.outages import OUTAGE_RISK
 from advisor.rules import Finding, Severity
+from advisor.text import format_count
 
 FIXABLE_MARK: Final = "[*]"
 DETAIL_INDENT: Final = " " * 6

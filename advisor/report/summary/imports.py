@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import Final
 
 from advisor.formats.import_result import ImportResult, ValueOrigin
@@ -11,10 +10,10 @@ from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
 from advisor.report.import_report import name_imported_field
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.layout.text import format_count
 from advisor.report.summary.findings import format_finding
 from advisor.report.wording.findings import describe_platform, format_position
 from advisor.report.wording.gaps import summarize_design_gaps
+from advisor.text import format_count, join_first
 
 _MAX_NAMED: Final = 6
 _COUNTED: Final = {
@@ -41,11 +40,11 @@ def summarize_import(imported: ImportResult, name: str, screen: Screen, design: 
         *screen.wrap(describe_platform(design), Style.DIM),
     ]
     pools = [printable(pool.name) for pool in design.nodes.pools]
-    rows: list[Row] = [("Node groups", str(len(pools)), _join_first(pools))]
+    rows: list[Row] = [("Node groups", str(len(pools)), join_first(pools, _MAX_NAMED))]
     rows += [(label, str(len([*imported.of(how)])), "") for how, label in _COUNTED.items()]
     for how, label in _NAMED.items():
         if fields := [printable(name_imported_field(each), 120) for each in imported.of(how)]:
-            rows.append((label, str(len(fields)), _join_first(fields)))
+            rows.append((label, str(len(fields)), join_first(fields, _MAX_NAMED)))
     subject = "cluster" if imported.running else "file"
     findings = screen.wrap(f"{format_count(len(imported.findings), 'finding')} in the {subject}:")
     for each in imported.findings:
@@ -60,8 +59,3 @@ def summarize_import(imported: ImportResult, name: str, screen: Screen, design: 
         screen.format_notes(Cell(text, Style.WARNING) for text in gaps.major),
         screen.format_notes([gaps.minor, hint]),
     )
-
-
-def _join_first(names: Sequence[str]) -> str:
-    hidden = len(names) - _MAX_NAMED
-    return ", ".join(names[:_MAX_NAMED]) + (f" and {hidden} more" if hidden > 0 else "")

@@ -11,7 +11,6 @@ from advisor.actions.loading.cluster import Cluster, UnreadableCluster
 from advisor.actions.problem_order import RankedProblem
 from advisor.inputs import ResolvedInput
 from advisor.report.layout.screen import Cell, Screen, Style, join_blocks
-from advisor.report.layout.text import format_count
 from advisor.report.summary.check import CheckSummary, list_finding, suggest_details
 from advisor.report.summary.finding_list import (
     MEASURING_SCREEN,
@@ -44,6 +43,7 @@ from advisor.report.summary.overview import (
 )
 from advisor.report.wording.outages import describe_outage
 from advisor.rules import Finding, Severity
+from advisor.text import format_count, join_first
 
 _MAX_LOCATIONS: Final = 2
 _MAX_ROWS_ABOVE_FINDINGS: Final = 3
@@ -194,9 +194,10 @@ def _iter_problems(
 
 def _identify_finding(finding: Finding) -> tuple[str, ...]:
     # An error is worth its exact remediation, and a file check reports unrelated keys.
-    is_exact = finding.severity is Severity.ERROR or finding.about_file
-    details = (finding.message if finding.about_file else "", finding.remedy)
-    return (finding.rule, finding.severity, *(details if is_exact else ()))
+    if finding.severity is Severity.ERROR or finding.about_file:
+        message = finding.message if finding.about_file else ""
+        return (finding.rule, finding.severity, message, finding.remedy)
+    return (finding.rule, finding.severity)
 
 
 def _list_group(group: Sequence[_Occurrence], names: Mapping[Cluster, str]) -> ListedFinding:
@@ -205,8 +206,7 @@ def _list_group(group: Sequence[_Occurrence], names: Mapping[Cluster, str]) -> L
     remarks = []
     locations = dict.fromkeys(format_location(*occurrence) for occurrence in group)
     if others := [location for location in locations if location not in ("", entry.location)]:
-        more = f" and {len(others) - _MAX_LOCATIONS} more" if others[_MAX_LOCATIONS:] else ""
-        remarks.append(f"Also at {', '.join(others[:_MAX_LOCATIONS])}{more}.")
+        remarks.append(f"Also at {join_first(others, _MAX_LOCATIONS)}.")
     alike = (occurrence for occurrence in group if occurrence.tool == first.tool)
     if any(occurrence.finding.remedy != first.finding.remedy for occurrence in alike):
         remarks.append(f"The steps are for {owners[0]}.")

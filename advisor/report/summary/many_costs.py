@@ -16,7 +16,6 @@ from advisor.inputs import ResolvedInput
 from advisor.report.cost.estimate import CostViewOptions, describe_price_basis
 from advisor.report.layout.columns import GAP, measure_columns
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.layout.text import format_count
 from advisor.report.summary.cost import format_cost, format_sum, list_support_charges
 from advisor.report.summary.overview import (
     attribute_note,
@@ -28,6 +27,7 @@ from advisor.report.summary.overview import (
     summarize_unread,
 )
 from advisor.report.wording.totals import describe_total
+from advisor.text import format_count
 
 _ASSUMED: Final = "~"
 _MAX_CATEGORY_COLUMNS: Final = 5
@@ -158,4 +158,5 @@ def _sum_column(
         return format_sum(amount, per, is_partial=True)
     if not amount and any(is_category_unseen(bill, c) for bill in bills for c in categories):
         return "unknown"
-    return _ASSUMED * (assumed > amount / 2) + format_sum(amount, per, is_partial=False)
+    mark = _ASSUMED if assumed > amount / 2 else ""
+    return mark + format_sum(amount, per, is_partial=False)

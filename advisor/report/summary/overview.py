@@ -28,6 +28,7 @@ from advisor.report.wording.gaps import (
     is_major_gap,
     summarize_gaps,
 )
+from advisor.text import join_first
 from advisor.upgrade.deadlines import find_support_dates
 from advisor.versions import minor_version
 
@@ -70,8 +71,7 @@ def name_clusters(names: Sequence[str], total: int) -> str:
     """Return ``all 3 clusters``, or the first few names."""
     if len(names) == total > 1:
         return "both clusters" if total == 2 else f"all {total} clusters"
-    hidden = len(names) - _MAX_NAMED_CLUSTERS
-    return ", ".join(names[:_MAX_NAMED_CLUSTERS]) + (f" and {hidden} more" if hidden > 0 else "")
+    return join_first(names, _MAX_NAMED_CLUSTERS)
 
 
 def build_check_row(result: CheckResult, name: str) -> Row:

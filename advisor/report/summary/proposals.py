@@ -12,10 +12,7 @@ from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.proposals.budget_offers import Offer, Wish
 from advisor.recommend.proposals.proposing import DesignRequirements, Proposal, Proposals
 from advisor.recommend.proposals.titles import LEAN
-from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.layout.text import join_words
 from advisor.report.search.priced_assumptions import SUMMARIZED_ASSUMPTIONS, rank_assumptions
 from advisor.report.search.proposal_notes import (
     BACKUP_OPTION,
@@ -42,6 +39,7 @@ from advisor.report.wording.lean import describe_lean_losses
 from advisor.report.wording.open_needs import describe_open_needs
 from advisor.report.wording.routing_offer import describe_routing_offer
 from advisor.report.wording.totals import format_total
+from advisor.text import format_dollars, join_sentences, join_words, pluralize
 
 _RISK_OPTIONS: Final = (BACKUP_OPTION, REPAIR_OPTION)
 """The options whose assumptions can rule a design out, whatever they cost."""
@@ -65,12 +63,9 @@ def summarize_proposals(result: ProposalResult, screen: Screen, *, name: str | N
     titled = list_shortlisted_proposals(found)
     headline, *explanation = describe_outcome(requirements, found)
     shown = found.recommended or found.closest
-    warnings = [
-        *found.notes,
-        *describe_incomplete_prices([shown.evaluation] if shown else []),
-        *(list_manifest_changes(requirements, found) if found.fitting else ()),
-    ]
+    warnings = [*found.notes, *describe_incomplete_prices([shown.evaluation] if shown else [])]
     if found.fitting:
+        warnings += list_manifest_changes(requirements, found)
         action = _describe_saving(result, titled, name)
     else:
         action = _describe_offer_options(found)
@@ -100,9 +95,7 @@ def _describe_stated_requests(load: WorkloadTotals) -> str:
     if not (load.read and (load.without_cpu or load.without_memory)):
         return ""
     vcpus, memory_gib = float(load.vcpus), round(float(load.memory_gib), 2)
-    return (
-        f"The manifests request {vcpus:,g} vCPU{'' if vcpus == 1 else 's'} and {memory_gib:,g} GiB."
-    )
+    return f"The manifests request {vcpus:,g} {pluralize('vCPU', vcpus)} and {memory_gib:,g} GiB."
 
 
 def _describe_offer_options(found: Proposals) -> str:

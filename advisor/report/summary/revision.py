@@ -14,11 +14,9 @@ from advisor.model.markdown import (
 )
 from advisor.model.text import printable
 from advisor.report.check.ci_formats import MAX_COMMENT_LENGTH
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.details import omit_repeats
-from advisor.report.layout.lists import format_list, join_sentences
+from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Row, Screen, Style, clip_text, join_blocks
-from advisor.report.layout.text import capitalize_first, format_count, join_words
 from advisor.report.summary.comparison import build_outcome_rows, summarize_compared_gaps
 from advisor.report.summary.comparison_rows import build_scenario_row
 from advisor.report.summary.findings import describe_problem, format_finding, format_location
@@ -39,6 +37,15 @@ from advisor.report.wording.repairs import describe_rollout, value_text
 from advisor.report.wording.scenarios import scenario_data
 from advisor.report.wording.totals import describe_compared_totals, format_total, total_data
 from advisor.rules import Finding, Severity
+from advisor.text import (
+    capitalize_first,
+    format_count,
+    format_dollars,
+    join_first,
+    join_sentences,
+    join_words,
+    shorten_list,
+)
 
 COMMENT_MARKER: Final = "<!-- k8s-advisor compare -->"
 """Starts every comment, so that a pipeline can find and update its earlier one."""
@@ -139,7 +146,9 @@ def summarize_changes(changes: Sequence[ClusterChange], screen: Screen) -> str:
     rest = [screen.wrap_each(verdicts, Style.BOLD), format_list(_UNREAD_HEADING, unread, screen)]
     major, minor = summarize_gaps([gap for c in changes for gap in c.search_gaps], screen.width)
     rest.append(screen.format_notes([*major, minor]))
-    return "\n".join((*texts, *([join_blocks(*rest)] if any(rest) else [])))
+    if any(rest):
+        texts.append(join_blocks(*rest))
+    return "\n".join(texts)
 
 
 def iter_change_details(changes: Sequence[ClusterChange], screen: Screen) -> Iterator[list[str]]:
@@ -250,18 +259,14 @@ def _split_changes(changes: Sequence[ClusterChange]) -> tuple[list[ClusterChange
             alike[change.status, change.base, change.is_ignored].append(change)
     verdicts = []
     for group in alike.values():
-        hidden = len(group) - _MAX_FILES
-        titles = ", ".join(change.title for change in group[:_MAX_FILES])
-        verdicts.append(
-            _describe_no_difference(group[0], titles + f" and {hidden} more" * (hidden > 0))
-        )
+        titles = join_first([change.title for change in group], _MAX_FILES)
+        verdicts.append(_describe_no_difference(group[0], titles))
     return detailed, verdicts
 
 
 def _list_unread_changes(changes: Sequence[ClusterChange], limit: int | None) -> list[str]:
     names = sorted({printable(name, 300) for change in changes for name in change.unread_changes})
-    hidden = len(names) - len(names[:limit])
-    return [*names[:limit], *([f"and {hidden} more"] if hidden else [])]
+    return names if limit is None else shorten_list(names, limit)
 
 
 def _list_shared_notes(changes: Sequence[ClusterChange]) -> list[str]:

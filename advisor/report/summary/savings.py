@@ -11,12 +11,11 @@ from advisor.actions.savings import SAFE, ClusterSavings
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.plan.capacity.required_sizes import is_workload_assumed
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.layout.screen import Cell, Row, Screen, Style
-from advisor.report.layout.text import format_count, join_words
 from advisor.report.search.savings import format_location, summarize_nodes, summarize_risk
 from advisor.savings import Saving, SavingKind, SavingsList
 from advisor.savings.saving import Risk
+from advisor.text import format_count, format_dollars, join_words
 
 _MAX_SUMMARY_ROWS: Final = 14
 _MAX_ROWS_WITH_DESIGNS: Final = 8
@@ -44,7 +43,12 @@ def format_savings_table(
     rows += ((*row, *[""] * (len(header) - len(row))) for row in design_rows)
     if not rows:
         return []
-    columns = len(header) if files else len(header) - 1 if ranked.rows else len(header) - 2
+    if files:
+        columns = len(header)
+    elif ranked.rows:
+        columns = len(header) - 1
+    else:
+        columns = len(header) - 2
     return screen.format_table(header[:columns], [row[:columns] for row in rows], (0, 1))
 
 
@@ -71,7 +75,8 @@ def _build_row(savings: ClusterSavings, saving: Saving, *, names_file: bool) -> 
 
 def _build_hidden_row(ranked: SavingsList, hidden: Sequence[Saving]) -> Row:
     numbers = dict.fromkeys(str(ranked.get_number(saving)) for saving in (hidden[0], hidden[-1]))
-    text = format_count(len(hidden), f"smaller {'safe ' * hidden[0].is_safe}saving")
+    noun = "smaller safe saving" if hidden[0].is_safe else "smaller saving"
+    text = format_count(len(hidden), noun)
     return ("-".join(numbers), "", Cell(text, Style.DIM), "", "", "")
 
 
@@ -80,7 +85,9 @@ def describe_conditions(ranked: SavingsList) -> str:
     numbers: dict[str, list[str]] = {}
     # The safe total and its diff include the hidden rows, so their conditions count too.
     for saving in ranked.listed:
-        for text in saving.confirm if saving.risk is not Risk.TRADE_OFF else ():
+        if saving.risk is Risk.TRADE_OFF:
+            continue
+        for text in saving.confirm:
             numbers.setdefault(text, []).append(str(ranked.get_number(saving)))
     conditions: dict[str, list[str]] = {}
     for text, same in list(numbers.items())[:_MAX_CONDITIONS]:

@@ -16,10 +16,7 @@ from advisor.explore.search import uses_more_spot
 from advisor.model.text import printable
 from advisor.recommend.layouts import describe_nodes
 from advisor.recommend.ranking.platform_names import label_platform
-from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.layout.text import capitalize_first, join_words
 from advisor.report.search.results import (
     INTERRUPTED,
     describe_scheduling_check,
@@ -44,6 +41,7 @@ from advisor.report.wording.totals import (
 from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.savings import Saving
 from advisor.scenarios import list_regressions
+from advisor.text import capitalize_first, format_dollars, join_sentences, join_words, pluralize
 
 _MAX_TRADE_OFFS: Final = 5
 _MAX_LOSS_LABELS: Final = 2
@@ -76,11 +74,15 @@ def summarize_exploration(
     ]
     rows, about_designs = _summarize_designs(now, result)
     designs = "all designs" if result.platforms is None else "other designs"
+    details = "the details of every row, and for " if rows or ranked.rows else ""
+    about_workload = describe_missing_workload(now)
+    if rows and not about_workload:
+        about_workload = describe_scheduling_check(now.design)
     hints = join_sentences(
-        describe_missing_workload(now) or describe_scheduling_check(now.design) * bool(rows),
+        about_workload,
         minor_gaps,
         describe_how_to_save(result.savings) if result.designs else "",
-        f"Add -v for {'the details of every row, and for ' * bool(rows or ranked.rows)}{designs}.",
+        f"Add -v for {details}{designs}.",
     )
     return join_blocks(
         header,
@@ -115,7 +117,7 @@ def _summarize_designs(now: Evaluation, result: ExplorationResult) -> tuple[list
     )
     if not trade_offs:
         return [], note
-    count = f" ({len(shown)} of {len(points)})" * (len(shown) < len(points))
+    count = f" ({len(shown)} of {len(points)})" if len(shown) < len(points) else ""
     heading: Row = ("", "", Cell(f"Other designs{count}:", Style.DIM))
     rows = [
         _build_trade_off_row(front, point, numbers[id(point)], now, shown.values())
@@ -155,7 +157,7 @@ def _describe_cautions(
         for loss in {loss.label: loss for loss in reversed(shown)}.values():
             numbers.setdefault(printable(loss.message, 300), []).append(number)
     for message, same in numbers.items():
-        yield f"Design{'s' * (len(same) > 1)} {join_words(same)}: {message}."
+        yield f"{pluralize('Design', len(same))} {join_words(same)}: {message}."
 
 
 def _select_trade_offs(

@@ -8,9 +8,8 @@ from advisor.cost.charges import Charge
 from advisor.evaluate import Evaluation
 from advisor.model.design import is_imported
 from advisor.model.text import printable
-from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.lists import join_sentences
 from advisor.report.wording.totals import describe_estimates, describe_unpriced
+from advisor.text import format_dollars, join_sentences
 
 
 def describe_incomplete_prices(

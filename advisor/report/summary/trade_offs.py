@@ -9,13 +9,13 @@ from typing import Final
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.recommend.ranking.cost_change import compute_cost_change
-from advisor.report.layout.text import format_count, join_words
 from advisor.report.wording.scenario_outcomes import explain_changes
 from advisor.report.wording.scenarios import name_failure, qualify_change
 from advisor.report.wording.totals import explain_unknown_difference
 from advisor.rules import Finding, Severity
 from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult, list_differences
+from advisor.text import format_count, format_whole_dollars, join_words
 
 _MAX_NAMED: Final = 3
 
@@ -88,7 +88,7 @@ def describe_cost_change(before: Evaluation, after: Evaluation) -> str:
     has_share = before.bill.total and not before.bill.is_lower_bound
     share = usd / before.bill.total if has_share else Decimal(0)
     percent = f" ({share:+.0%})" if abs(share) * 100 >= 1 else ""
-    amount = f"${abs(usd):,}/month {'more' if usd > 0 else 'less'}{percent}"
+    amount = f"{format_whole_dollars(abs(usd))}/month {'more' if usd > 0 else 'less'}{percent}"
     text = f"costs {amount}" if usd else "costs the same"
     if change.usd is None:  # charges without a price could reverse the sign
         text += f" before usage charges for {join_words((*change.added, *change.removed))}"

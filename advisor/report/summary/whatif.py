@@ -12,7 +12,6 @@ from advisor.changes import summarize_losses
 from advisor.durations import format_duration
 from advisor.inputs import STDIN
 from advisor.model.design import Design
-from advisor.model.dollars import format_dollar_change
 from advisor.model.text import printable
 from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
 from advisor.report.failures.rescheduling import list_rescheduling_notes, name_workloads
@@ -25,9 +24,8 @@ from advisor.report.failures.whatif import (
     format_weak_points,
     suggest_missing_input,
 )
-from advisor.report.layout.lists import format_list, join_sentences
+from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.layout.text import format_count, join_words, lowercase_first
 from advisor.report.wording.gaps import (
     format_minor_gaps,
     summarize_design_gaps,
@@ -46,6 +44,13 @@ from advisor.scenarios import Impact, Outcome, Scenario, ScenarioResult, Scenari
 from advisor.scenarios.definitions import get_launch_outage_rate, list_required_scenarios
 from advisor.scenarios.failure import REGION_NETWORK
 from advisor.scenarios.outcomes import ServiceHealth
+from advisor.text import (
+    format_count,
+    format_dollar_change,
+    join_sentences,
+    join_words,
+    lowercase_first,
+)
 from advisor.whatif import FailureSimulation, OutageMitigation, describe_region_failover
 
 _MAX_STATES: Final = 10
@@ -188,9 +193,8 @@ def _describe_outcomes(name: str, results: ScenarioResults) -> str:
     if first is Outcome.DEGRADED and not counts[Outcome.UNKNOWN]:
         clauses.append("down in none")
     unknown = format_count(counts[Outcome.UNKNOWN], "result is", "results are")
-    return f"{name} is {join_words(clauses)}." + f" {unknown} unknown." * (
-        Outcome.UNKNOWN in counts
-    )
+    sentence = f"{name} is {join_words(clauses)}."
+    return f"{sentence} {unknown} unknown." if Outcome.UNKNOWN in counts else sentence
 
 
 def _suggest_input(impact: Impact, cluster: Cluster) -> str:

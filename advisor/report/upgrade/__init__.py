@@ -1,4 +1,7 @@
-"""Render upgrade plans and support deadlines."""
+"""Render upgrade plans and support deadlines.
+
+Start with ``overview`` for the first screen, and ``text`` for the whole plan.
+"""
 
 from advisor.report.upgrade.data import upgrade_data
 from advisor.report.upgrade.deadlines import deadlines_data, deadlines_icalendar, deadlines_text

@@ -31,7 +31,10 @@ def list_steps(commands: Sequence[UpgradeCommand]) -> Iterator[str]:
                 yield HOST_HEADINGS[where]
             notes = list(dict.fromkeys(format_remark(c.subject, c.why) for c in block if c.why))
             notes += [block[0].introduction] if block[0].introduction else []
-            yield from notes or ["Then run:"] * bool(number)
+            if notes:
+                yield from notes
+            elif number:
+                yield "Then run:"
             yield from (Command(each.line) for each in block)
 
 

@@ -14,7 +14,7 @@ from advisor.model.markdown import (
 )
 from advisor.model.text import printable
 from advisor.report.layout.screen import Screen, join_blocks
-from advisor.report.layout.text import format_count
+from advisor.text import format_count, format_whole_dollars
 from advisor.upgrade import Deadline
 
 _MAX_LINE_OCTETS: Final = 75
@@ -49,7 +49,7 @@ def deadlines_text(
 
 
 def _format_monthly_cost_suffix(usd: Decimal) -> str:
-    return f": ${usd:,.0f}/month" if usd else ""
+    return f": {format_whole_dollars(usd)}/month" if usd else ""
 
 
 def deadlines_data(found: Sequence[Deadline], today: date) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from advisor.actions.upgrade.plan import UpgradeResult
 from advisor.formats.exporting.shell import format_option
 from advisor.model.shell import quote_shell_word
 from advisor.model.vocabulary import Tool
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 from advisor.upgrade import UpgradePlan
 from advisor.versions import parse_major_minor
 

@@ -12,9 +12,8 @@ from advisor.actions.upgrade.plan import UpgradeResult
 from advisor.model.gaps import GapKind
 from advisor.model.text import printable
 from advisor.report.check.ci_results import strip_control_characters
-from advisor.report.layout.lists import format_list, join_sentences
+from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.upgrade.migration import list_in_place_risks, list_migration_phases
 from advisor.report.upgrade.preparation import (
     describe_blocking_budgets,
@@ -30,6 +29,7 @@ from advisor.report.upgrade.summary import format_plan_title, summarize_plan
 from advisor.report.wording.gaps import describe_gaps, summarize_gaps
 from advisor.report.wording.repairs import format_added_finding
 from advisor.rules import Severity
+from advisor.text import capitalize_first, format_count, join_sentences
 from advisor.upgrade.planning import group_required_changes
 
 _MAX_STEPS: Final = 9
@@ -209,7 +209,7 @@ def _describe_manifest_search(result: UpgradeResult) -> str:
     if not (search.searched or search.unreadable):
         return "Add --load MANIFESTS to find removed APIs and blocking PDBs."
     objects = format_count(len(search.old_apis), "object")
-    skipped = f"; {len(search.unreadable)} could not be read" * bool(search.unreadable)
+    skipped = f"; {len(search.unreadable)} could not be read" if search.unreadable else ""
     files = format_count(search.searched, "file")
     return f"Manifests: {objects} with removed API versions in {files}{skipped}."
 
@@ -217,7 +217,7 @@ def _describe_manifest_search(result: UpgradeResult) -> str:
 def _format_next_command(result: UpgradeResult, screen: Screen) -> list[str]:
     if not (result.files and result.arguments):
         return []
-    after = "After the required changes, " * result.blocked
+    after = "After the required changes, " if result.blocked else ""
     if result.editable:
         label = f"{after}edit the files for {name_step(result.plan.steps[0])} and get its commands"
         arguments = result.upgrade_arguments("--step", "1", "--in-place")

@@ -11,11 +11,11 @@ from advisor.actions.upgrade.verification import prevents_startup
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.report.document import Section
-from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.upgrade.section import build_section
 from advisor.report.upgrade.steps import describe_other_clusters, name_step
 from advisor.report.wording.fields import name_setting
 from advisor.report.wording.repairs import format_added_finding
+from advisor.text import capitalize_first, format_count, pluralize
 from advisor.upgrade import DetectedBreakingChange
 from advisor.upgrade.inventory import Component
 from advisor.upgrade.planning import group_required_changes
@@ -41,7 +41,7 @@ def build_preparation_sections(result: UpgradeResult) -> Iterator[Section]:
             "PodDisruptionBudgets that would block a node roll",
             budgets,
         )
-    edit = "Make a step's file changes before you run its commands. " * bool(result.files)
+    edit = "Make a step's file changes before you run its commands. " if result.files else ""
     yield build_section(
         "How to follow the steps",
         [
@@ -73,10 +73,12 @@ def describe_components(components: Sequence[Component]) -> list[str]:
 
 def describe_failing_insights(result: UpgradeResult) -> list[str]:
     """Return a line for each EKS upgrade insight that does not pass."""
+    if not result.insights:
+        return []
     return [
         f"{insight.status}: {insight.name}. {insight.reason} {insight.recommendation}"
         + (f" Affects: {', '.join(insight.resources)}." if insight.resources else "")
-        for insight in (result.insights.insights if result.insights else ())
+        for insight in result.insights.insights
         if insight.status != "PASSING"
     ]
 
@@ -141,9 +143,7 @@ def describe_breaking_change(group: Sequence[DetectedBreakingChange], result: Up
     first = group[0]
     marks = [mark for each in first.sights if (mark := result.source.locate_evidence(each))]
     lines = sorted({mark.line for mark in marks})
-    place = (
-        f"{'line' if len(lines) == 1 else 'lines'} {', '.join(map(str, lines))}" if lines else ""
-    )
+    place = f"{pluralize('line', len(lines))} {', '.join(map(str, lines))}" if lines else ""
     sight = first.sights[0]
     path = _KIND.sub("", sight.path)
     is_implied = sight.value is None or path.endswith(f".{sight.value}")

@@ -13,9 +13,9 @@ from advisor.actions.upgrade.plan import UpgradeResult
 from advisor.model.text import printable
 from advisor.report.check.ci_results import strip_control_characters
 from advisor.report.document import Section
-from advisor.report.layout.text import capitalize_first
 from advisor.report.upgrade.section import build_section
 from advisor.report.wording.repairs import format_added_finding
+from advisor.text import capitalize_first, pluralize
 from advisor.upgrade import Step, UpgradePlan
 
 _SURGE: Final = 4
@@ -108,7 +108,7 @@ def _list_changed_lines(prefix: str, before: str, after: str) -> list[str]:
             alike.setdefault((*gone, *come), []).append(str(start + 1))
     found = []
     for lines, where in alike.items():
-        found += [f"{prefix}{'line' if len(where) == 1 else 'lines'} {', '.join(where)}", *lines]
+        found += [f"{prefix}{pluralize('line', len(where))} {', '.join(where)}", *lines]
     return found
 
 

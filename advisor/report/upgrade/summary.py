@@ -9,8 +9,8 @@ from advisor.actions.upgrade.plan import UpgradeResult
 from advisor.formats.steps.lines import Command
 from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.vocabulary import Tool
-from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.upgrade.steps import name_step
+from advisor.text import capitalize_first, format_count, format_whole_dollars
 from advisor.upgrade import UpgradePlan
 from advisor.versions import minor_version
 
@@ -160,7 +160,8 @@ def _describe_cost_of_not_upgrading(plan: UpgradePlan) -> Iterator[str]:
             else version
         )
         said.append(
-            f"Extended support for {where} adds ${standing.usd_per_month:,.0f}/month until you "
+            f"Extended support for {where} adds "
+            f"{format_whole_dollars(standing.usd_per_month)}/month until you "
             f"upgrade to a version in standard support"
         )
     elif standing.extended_from:
@@ -199,5 +200,6 @@ def describe_overlap_cost(plan: UpgradePlan) -> str:
 
 def _format_overlap_cost(plan: UpgradePlan) -> str:
     effort = plan.effort
-    cost = f"{'at least ' if effort.new_usd_is_lower_bound else ''}${effort.new_usd:,.0f}"
+    usd = format_whole_dollars(effort.new_usd)
+    cost = f"at least {usd}" if effort.new_usd_is_lower_bound else usd
     return cost if effort.new_usd else "an unknown amount"

@@ -9,10 +9,9 @@ from typing import Any, Final
 from advisor.evaluate import Evaluation
 from advisor.model.needs.frameworks import name_frameworks
 from advisor.model.vocabulary import Framework
-from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.text import join_words
 from advisor.rules.control_status import ControlResult, ControlStatus
 from advisor.rules.controls import STANDARD_NAMES, Control, ControlSource
+from advisor.text import format_dollars, join_words
 
 _LIMITS: Final = (
     "These controls are a sample, and describe the configuration only. Processes, the AWS account, "

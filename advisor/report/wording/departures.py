@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from advisor.model.dollars import format_dollar_change
 from advisor.recommend import Departure
+from advisor.text import format_dollar_change
 
 
 def title_departure(departure: Departure) -> str:

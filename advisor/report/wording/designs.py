@@ -14,8 +14,7 @@ from advisor.model.queries.node_zones import count_node_zones
 from advisor.model.vocabulary import NatMode, NodeAutoscaler, NodeSubnets
 from advisor.recommend.layouts import compute_spot_share, uses_spot
 from advisor.recommend.ranking.platform_names import label_platform
-from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.text import format_count, join_words, lowercase_first
+from advisor.text import format_count, format_dollars, join_words, lowercase_first
 
 
 class Difference(NamedTuple):

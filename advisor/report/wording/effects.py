@@ -6,14 +6,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-from advisor.model.dollars import format_dollar_change
-from advisor.report.layout.text import format_count
 from advisor.report.wording.downtime import API_LABEL, SMALLEST_SHOWN, format_change
 from advisor.report.wording.scenarios import describe_change
 from advisor.report.wording.setup import describe_setup
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, ScenarioId
 from advisor.session import ChangeEffect, compute_effect
+from advisor.text import format_count, format_dollar_change
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow

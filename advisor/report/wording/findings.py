@@ -11,7 +11,6 @@ from advisor.model.queries.node_zones import count_node_zones, count_zones
 from advisor.model.queries.zone_goals import get_zone_loss_capacity
 from advisor.model.text import printable
 from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style
-from advisor.report.layout.text import format_count
 from advisor.report.wording.gaps import describe_design_gaps
 from advisor.report.wording.rules import source_data
 from advisor.rules import (
@@ -22,6 +21,7 @@ from advisor.rules import (
     State,
     select_findings_with_questions,
 )
+from advisor.text import format_count
 
 if TYPE_CHECKING:
     from advisor.formats.import_result import FilePosition, FindingLocator
@@ -203,7 +203,7 @@ def file_location_data(mark: FilePosition) -> dict[str, Any]:
 
 def finding_data(finding: Finding) -> dict[str, Any]:
     """Return one finding for JSON."""
-    return {
+    data: dict[str, Any] = {
         "rule": finding.rule,
         "severity": finding.severity.value,
         "title": finding.title,
@@ -218,9 +218,12 @@ def finding_data(finding: Finding) -> dict[str, Any]:
         "why": finding.why,
         "remedy": finding.remedy,
         "sources": [source_data(each) for each in finding.sources],
-        **({"assumes_production": True} if finding.assumes_production else {}),
-        **({"alias_of": finding.shared_rule} if finding.shared_rule != finding.rule else {}),
     }
+    if finding.assumes_production:
+        data["assumes_production"] = True
+    if finding.shared_rule != finding.rule:
+        data["alias_of"] = finding.shared_rule
+    return data
 
 
 def _waiver_data(finding: Finding) -> dict[str, str] | None:

@@ -15,6 +15,7 @@ from advisor.model.gaps import Gap, GapKind
 from advisor.model.imported.unknown_inputs import list_unknown_fields
 from advisor.model.text import printable
 from advisor.report.layout.screen import Screen, Style, clip_text
+from advisor.text import join_first
 
 _MAX_SUBJECTS: Final = 5
 _MIN_SUMMARY_WIDTH: Final = 120
@@ -93,9 +94,8 @@ def _shorten_subject(subject: str, columns: int) -> str:
 def _join_minor_gaps(subjects: Mapping[str, Sequence[str]], named: Mapping[str, int]) -> str:
     sentences = []
     for label, names in subjects.items():
-        listed, hidden = ", ".join(names[: named[label]]), len(names) - named[label]
-        more = f" and {hidden} more" if hidden > 0 else ""
-        sentences.append(f"{label}: {listed}{more}".removesuffix(".") + ".")
+        listed = join_first(names, named[label])
+        sentences.append(f"{label}: {listed}".removesuffix(".") + ".")
     return " ".join(sentences)
 
 
@@ -116,8 +116,7 @@ def _merge(similar: Sequence[Gap]) -> Gap:
 def join_subjects(gaps: Iterable[Gap]) -> str:
     """Name the first few gaps: ``module.vpc, var.nodes and 3 more``."""
     subjects = list(dict.fromkeys(printable(gap.subject, 150) for gap in gaps))
-    hidden = len(subjects) - _MAX_SUBJECTS
-    return ", ".join(subjects[:_MAX_SUBJECTS]) + (f" and {hidden} more" if hidden > 0 else "")
+    return join_first(subjects, _MAX_SUBJECTS)
 
 
 def describe_design_gaps(design: Design) -> list[str]:

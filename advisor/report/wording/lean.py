@@ -6,7 +6,7 @@ from typing import Final
 
 from advisor.model.design import Design
 from advisor.model.queries.node_zones import count_node_zones
-from advisor.report.layout.text import join_words
+from advisor.text import join_words
 
 LEAN_NAME: Final = "Lean production"
 _NODES_FOR_PRODUCTION: Final = 3

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
-from advisor.actions.loading.workload_gaps import join_names
 from advisor.model.needs.open_needs import OpenNeed, OpenNeedKind
 from advisor.model.text import printable
+from advisor.text import join_first
 
 _LABELS: Final = {
     OpenNeedKind.UNMET: "Not met",
@@ -42,7 +42,7 @@ def describe_open_need(need: OpenNeed) -> str:
 
 def _name_need(need: OpenNeed) -> str:
     names = [printable(name, _MAX_NAME_LENGTH) for name in need.workloads]
-    details = "; ".join(filter(None, (join_names(names, _MAX_WORKLOADS), need.rule)))
+    details = "; ".join(filter(None, (join_first(names, _MAX_WORKLOADS), need.rule)))
     subject = printable(need.need, 1_000)
     return f"{subject} ({details})" if details else subject
 

@@ -7,6 +7,7 @@ from typing import Final
 from advisor.model.text import printable
 from advisor.scenarios import Impact, Outcome, ScenarioId, ScenarioResult
 from advisor.scenarios.outcomes import choose_leading_impact
+from advisor.text import lowercase_first
 
 OUTAGE_RISK: Final = "outage risk"
 
@@ -58,8 +59,7 @@ def name_damage(workloads: Impact, api: Impact) -> str:
 
 def name_event(scenario: ScenarioId) -> str:
     """Return a failure for use inside a sentence, such as ``a degraded AZ``."""
-    name = _FAILURES[scenario]
-    return name[0].lower() + name[1:]
+    return lowercase_first(_FAILURES[scenario])
 
 
 def describe_unconfirmed_fix(result: ScenarioResult) -> str:

@@ -11,12 +11,11 @@ from advisor.actions.repair import FixFieldChange, Repair, RepairOutcome, Unfixe
 from advisor.changes.losses import describe_loss, describe_other_losses
 from advisor.changes.update_behavior import FieldUpdate, UpdateBehavior
 from advisor.model.text import format_yaml_scalar, printable
-from advisor.report.layout.lists import join_sentences
 from advisor.report.layout.screen import DEFAULT_SCREEN, Cell, Screen, Style
-from advisor.report.layout.text import format_count, join_words
 from advisor.report.wording.effects import describe_effect
 from advisor.report.wording.fields import name_setting
 from advisor.report.wording.losses import loss_data
+from advisor.text import format_count, join_sentences, join_words
 
 if TYPE_CHECKING:
     from advisor.formats.kube_aws.migration import MigrationPlan
@@ -125,8 +124,9 @@ def _describe_unfixed(left: UnfixedFinding, view: RepairView) -> Iterator[str]:
         yield left.finding.message
     if left.reason != NEEDS_MANUAL_DECISION:  # which the heading says for all
         yield f"Not fixed: {left.reason.rstrip('.')}."
-    for change in left.manual_fix.changes if left.manual_fix else ():
-        yield f"Needs {view.describe_change(change)}"
+    if left.manual_fix:
+        for change in left.manual_fix.changes:
+            yield f"Needs {view.describe_change(change)}"
     yield f"Remediation: {left.finding.remedy}"
 
 

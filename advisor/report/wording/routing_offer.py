@@ -8,7 +8,7 @@ from advisor.evaluate import Evaluation
 from advisor.model.vocabulary import Cni, KubeProxy
 from advisor.plan.traffic.usage import is_usage_assumed
 from advisor.recommend.proposals.routing_offer import estimate_routing_saving
-from advisor.report.layout.amounts import format_dollars
+from advisor.text import format_dollars
 
 
 def describe_routing_offer(evaluation: Evaluation, reference: str = "DESIGN") -> str:

@@ -10,8 +10,8 @@ from advisor.model.markdown import (
     escape_markdown,
 )
 from advisor.report.layout.screen import DEFAULT_SCREEN, Screen, Style
-from advisor.report.layout.text import format_count, join_words
 from advisor.rules import Refusal, Rule, RuleBook, Severity, Source, Status
+from advisor.text import format_count, join_words
 
 if TYPE_CHECKING:
     from advisor.actions.rules.examples import RuleTestResult

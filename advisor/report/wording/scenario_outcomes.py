@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Final, NamedTuple
 
-from advisor.model.sentences import lower_first_word
 from advisor.model.text import printable
-from advisor.report.layout.text import format_count
 from advisor.scenarios import Impact, Outcome, Scenario, ScenarioChange, ScenarioResult
+from advisor.text import format_count, join_words, lower_first_word
 
 _WORKLOADS: Final = "workloads"
 _API: Final = "Kubernetes API"
@@ -68,8 +67,7 @@ def name_times(scenarios: Sequence[Scenario]) -> str:
     if len(events) > _MAX_NAMED:
         others = format_count(len(events) - 2, "other scenario")
         return f"when {events[0]}, when {events[1]}, and in {others}"
-    *first, last = events
-    return f"when {', '.join(first)} or {last}" if first else f"when {last}"
+    return f"when {join_words(events, 'or')}"
 
 
 def _find_effect(change: ScenarioChange) -> _Effect:

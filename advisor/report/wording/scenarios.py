@@ -11,7 +11,6 @@ from advisor.model.text import printable
 from advisor.model.vocabulary import ScenarioId, ZoneLossCapacity
 from advisor.plan.capacity.required_sizes import must_survive_zone_outage
 from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
-from advisor.report.layout.text import capitalize_first, join_words, lowercase_first
 from advisor.scenarios import (
     Impact,
     Outcome,
@@ -20,6 +19,7 @@ from advisor.scenarios import (
     ScenarioResult,
     ScenarioResults,
 )
+from advisor.text import capitalize_first, join_first, join_words, lowercase_first
 
 OUTCOME_LABELS: Final = {outcome: outcome.value.capitalize() for outcome in Outcome}
 OUTCOME_SYMBOLS: Final = {
@@ -220,5 +220,4 @@ def impact_data(impact: Impact) -> dict[str, Any]:
 
 
 def _abbreviate(names: list[str]) -> str:
-    more = len(names) - _MAX_NAMED
-    return ", ".join(names) if more <= 1 else f"{', '.join(names[:_MAX_NAMED])} and {more} more"
+    return ", ".join(names) if len(names) <= _MAX_NAMED + 1 else join_first(names, _MAX_NAMED)

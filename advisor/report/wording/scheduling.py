@@ -12,9 +12,9 @@ from advisor.plan.placement.pending_reasons import explain_pending
 from advisor.plan.placement.simulation import Method, Verdict
 from advisor.plan.placement.verdict_conditions import Conditions, name_workloads
 from advisor.report.layout.screen import Screen, Style
-from advisor.report.layout.text import capitalize_first, format_count
 from advisor.report.wording.open_needs import describe_open_needs
 from advisor.scheduling import NodeTemplate, PendingPods
+from advisor.text import capitalize_first, format_count, format_remainder, shorten_list
 
 _MAX_PENDING: Final = 10
 _MAX_UNMODELED: Final = 4
@@ -61,7 +61,7 @@ def describe_verdict(verdict: Verdict, *, partial: bool = False) -> str:
         outcome = f"{format_count(pending, 'pod')} may stay Pending, depending on arrival order."
     if verdict.unconfirmed and not pending:
         more = len(verdict.unconfirmed) - 1
-        names = printable(verdict.unconfirmed[0]) + f" and {more} more" * (more > 0)
+        names = printable(verdict.unconfirmed[0]) + format_remainder(more)
         outcome = f"it is unknown whether any node suits {names}. No other pod stays Pending."
     basis = "simulated, partial input" if partial else "simulated"
     conditions = verdict.conditions
@@ -119,8 +119,7 @@ def describe_pending(pending: PendingPods, templates: Sequence[NodeTemplate]) ->
 
 def describe_unmodeled(constraints: Sequence[str]) -> str:
     """Return one sentence that names the ignored constraints; empty if there are none."""
-    hidden = len(constraints) - _MAX_UNMODELED
-    named = "; ".join(constraints[:_MAX_UNMODELED]) + (f"; and {hidden} more" * (hidden > 0))
+    named = "; ".join(shorten_list(constraints, _MAX_UNMODELED))
     return printable(f"Not modeled: {named}.", 1_000) if constraints else ""
 
 

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Final
 
 from advisor.decisions.offers import name_tool
 from advisor.model.setup import Setup
+from advisor.text import capitalize_first
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow
@@ -40,4 +41,4 @@ def explain_setup(row: OptionRow) -> str:
     if row.setup is None or row.setup.kind in (Setup.INSTALLED, Setup.NOTHING_TO_INSTALL):
         return ""
     phrase = describe_setup(row)
-    return f"{phrase[0].upper()}{phrase[1:]}: {row.setup.note.removesuffix('.')}"
+    return f"{capitalize_first(phrase)}: {row.setup.note.removesuffix('.')}"

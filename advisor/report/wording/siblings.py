@@ -10,8 +10,7 @@ from advisor.decisions import Decision
 from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.plan.provisioning import vpc_exists
-from advisor.report.layout.amounts import format_usd
-from advisor.report.layout.text import format_count, join_words, lowercase_first
+from advisor.text import format_count, format_usd, join_words, lowercase_first
 
 
 def describe_sibling(original: Design, sibling: Design) -> str:

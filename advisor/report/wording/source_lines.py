@@ -13,31 +13,30 @@ from advisor.actions.check.cluster import CheckResult
 from advisor.actions.check.source_lines import find_source_line
 from advisor.inputs import InputKind
 from advisor.model.text import printable
-from advisor.patterns import LazyPattern
 from advisor.rules import Finding
 
 _HIDDEN: Final = "..."
 _MAX_LINE_LENGTH: Final = 400
-_BLOCK_HEADER: Final = LazyPattern(r'[a-z_]+(?: +"[\w-]+"){0,2} *\{')
-_SETTING: Final = LazyPattern(
+_BLOCK_HEADER: Final = re.compile(r'[a-z_]+(?: +"[\w-]+"){0,2} *\{')
+_SETTING: Final = re.compile(
     r"""(?P<key>(?:- +)?["']?[A-Za-z_][\w./-]*["']?(?::(?= |$)| +=(?= ))|-(?= ))\s*(?P<value>.*)"""
 )
-_SAYS_NOTHING: Final = LazyPattern(r"(?:- +)?[\"']?(?:apiVersion|AWSTemplateFormatVersion)\b")
+_SAYS_NOTHING: Final = re.compile(r"(?:- +)?[\"']?(?:apiVersion|AWSTemplateFormatVersion)\b")
 """The first line of a document, which is where a finding about a missing setting points."""
-_COMMENT: Final = LazyPattern(r"\s+(?:#|//|/\*).*")
-_SECRET_NAME: Final = LazyPattern(
+_COMMENT: Final = re.compile(r"\s+(?:#|//|/\*).*")
+_SECRET_NAME: Final = re.compile(
     r"secret|passw|token|credential|key|cert|auth|user_?data|command|script|env\b", re.IGNORECASE
 )
-_NESTED_KEY: Final = LazyPattern(r"""(?<=[{,])\s*["']?[A-Za-z_][\w-]*["']?\s*[:=](?=\s)""")
-_WORD: Final = LazyPattern(r"""[^\s"'\[\]{}(),]+""")
-_SWITCH: Final = LazyPattern(r"true|false|null|required|optional|[|>][-+]?", re.IGNORECASE)
-_HARMLESS: Final = LazyPattern(
+_NESTED_KEY: Final = re.compile(r"""(?<=[{,])\s*["']?[A-Za-z_][\w-]*["']?\s*[:=](?=\s)""")
+_WORD: Final = re.compile(r"""[^\s"'\[\]{}(),]+""")
+_SWITCH: Final = re.compile(r"true|false|null|required|optional|[|>][-+]?", re.IGNORECASE)
+_HARMLESS: Final = re.compile(
     r"v?\d{1,5}(?:\.\d{1,3}){0,3}(?:/\d+|[KMGT]i?|m|%)?"  # a count, size, version or CIDR
     r"|[a-z]+\d[a-z\d-]*\.(?:\d*x?large|nano|micro|small|medium|metal)"
     r"|[a-z]{2}(?:-[a-z]+)+-\d[a-z]?"  # a Region or an AZ
     r"|(?:var|local|module|data|each|aws_\w+)\.[\w.-]+|!Ref"
 )
-_SINGLE_NAME: Final = LazyPattern(r"""["']?[A-Za-z][\w./:-]{0,39}["']?,?""")
+_SINGLE_NAME: Final = re.compile(r"""["']?[A-Za-z][\w./:-]{0,39}["']?,?""")
 
 
 def quote_source(result: CheckResult, finding: Finding) -> str:

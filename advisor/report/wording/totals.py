@@ -14,9 +14,8 @@ from advisor.cost.assumed_usage import AssumedUsage
 from advisor.cost.estimated_rates import basis_of
 from advisor.cost.rates import PURCHASE_NAMES, SAVINGS_PLANS
 from advisor.evaluate import Evaluation
-from advisor.report.layout.amounts import format_usd
-from advisor.report.layout.text import format_count
 from advisor.report.wording.gaps import describe_compared_gaps, join_subjects
+from advisor.text import format_count, format_usd, format_whole_dollars, shorten_list
 
 FormatUsd = Callable[[Decimal], str]
 
@@ -62,7 +61,9 @@ def format_without_commitment(bill: Bill, usd: FormatUsd = format_usd) -> str:
 def name_commitments(bills: Iterable[Bill]) -> str:
     """Return `Savings Plan`, `RIs`, or `commitments` if the totals assume both."""
     plans = [each in SAVINGS_PLANS for bill in bills for each in bill.commitments]
-    return "Savings Plan" if all(plans) else "commitments" if any(plans) else "RIs"
+    if all(plans):
+        return "Savings Plan"
+    return "commitments" if any(plans) else "RIs"
 
 
 def describe_total(bill: Bill, *, names_gaps: bool = True, with_range: bool = True) -> list[str]:
@@ -182,7 +183,8 @@ def describe_spot_range(bill: Bill) -> str:
     if bill.spot_range is None or bill.is_lower_bound:
         return ""
     low, high = bill.spot_range
-    return f"Depending on Spot prices, the total ranges from ${low:,.0f} to ${high:,.0f}/month."
+    span = f"{format_whole_dollars(low)} to {format_whole_dollars(high)}"
+    return f"Depending on Spot prices, the total ranges from {span}/month."
 
 
 def describe_assumed_usage(
@@ -228,5 +230,4 @@ def total_data(bill: Bill) -> dict[str, Any]:
 
 def _join_first_phrases(phrases: Iterable[str]) -> str:
     distinct = list(dict.fromkeys(filter(None, phrases)))
-    named, others = distinct[:_MAX_NAMED], len(distinct) - _MAX_NAMED
-    return "; ".join([*named, f"and {others} more"] if others > 0 else named)
+    return "; ".join(shorten_list(distinct, _MAX_NAMED))

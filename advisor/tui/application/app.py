@@ -241,11 +241,11 @@ class AdvisorApp(StartingApp):
     @in_background(exclusive=True, group="dialog")
     async def action_leave(self) -> None:
         """Quit after prompting about unsaved changes."""
-        from advisor.tui.screens.files import design_files as files
+        from advisor.tui.screens.files import design_files
 
         if self.work is not None and self.opening.export_target is not None:
             self._export_notes = await self.work.confirm_nodes()
-        if await files.confirm_close(self, self.work):
+        if await design_files.confirm_close(self, self.work):
             if self.work is not None:
                 self.work.storage.close_keeping_recovery()
             self.exit(WizardResult())
@@ -304,18 +304,18 @@ class AdvisorApp(StartingApp):
     @in_background(exclusive=True, group="dialog")
     async def action_save(self) -> None:
         """Save the design."""
-        from advisor.tui.screens.files import design_files as files
+        from advisor.tui.screens.files import design_files
 
         if self.work is not None:
-            await files.save(self, self.work)
+            await design_files.save(self, self.work)
 
     @in_background(exclusive=True, group="dialog")
     async def action_save_as(self) -> None:
         """Save the design under another name."""
-        from advisor.tui.screens.files import design_files as files
+        from advisor.tui.screens.files import design_files
 
         if self.work is not None:
-            await files.save_as(self, self.work)
+            await design_files.save_as(self, self.work)
 
     @in_background(exclusive=True, group="dialog")
     async def action_duplicate(self) -> None:
@@ -361,10 +361,10 @@ class AdvisorApp(StartingApp):
 
     async def _close(self) -> bool:
         """Close the design after prompting about unsaved changes. Return False if cancelled."""
-        from advisor.tui.screens.files import design_files as files
+        from advisor.tui.screens.files import design_files
 
         if self.work is not None:
-            if not await files.confirm_close(self, self.work):
+            if not await design_files.confirm_close(self, self.work):
                 return False
             self.work.storage.close_keeping_recovery()
             self.work, self._input_notes = None, ()
@@ -387,9 +387,9 @@ class AdvisorApp(StartingApp):
     @in_background(exclusive=True, group="dialog")
     async def action_open_file(self) -> None:
         """Ask for a path and open it."""
-        from advisor.tui.screens.files import design_files as files
+        from advisor.tui.screens.files import design_files
 
-        source = await files.ask_for_file(self, self.opening.load)
+        source = await design_files.ask_for_file(self, self.opening.load)
         if source is not None:
             await self._open(source.design.name, lambda: self._open_source(source))
 

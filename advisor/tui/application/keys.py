@@ -196,7 +196,9 @@ def _find_key_conflicts(
 ) -> Iterator[tuple[str, KeyCommand, str]]:
     """Yield the ID, conflicting command and key for each override that causes a conflict."""
     for mine in commands:
-        for other in commands if mine.id in chosen else ():
+        if mine.id not in chosen:
+            continue
+        for other in commands:
             shared = set(chosen[mine.id]) & set(chosen.get(other.id, other.keys))
             shared -= _list_shareable_keys(mine) & _list_shareable_keys(other)
             if other.id != mine.id and shared and _can_be_active_together(mine.owner, other.owner):

@@ -34,7 +34,8 @@ class DecisionLayout:
         self._question, self._previews, self._width = question, state.previews, width
         problem = Content.styled(f"✖ {state.problem}", ERROR)
         self._lead = wrap_text(problem, width, 3, indent=2) if state.problem else []
-        self._lead += wrap_text(Content.styled(state.hint, WARNING), width, 2 * bool(state.hint))
+        if state.hint:
+            self._lead += wrap_text(Content.styled(state.hint, WARNING), width, 2)
         room = height - len(self._lead) - (_MIN_TABLE_HEIGHT if question.choices else 0)
         is_low = height <= _LOW_PANE_HEIGHT
         self._lead += render_lead(question, state.previews, width, max(1, room), compact=is_low)

@@ -15,6 +15,7 @@ from advisor.recommend.layouts import count_instances
 from advisor.report.wording.scenarios import name_failure
 from advisor.report.wording.setup import SETUP_LABELS
 from advisor.scenarios import ScenarioId
+from advisor.text import capitalize_first
 from advisor.tui.decision.consequences import (
     describe_switch,
     gives_up_external_etcd,
@@ -150,10 +151,14 @@ class OptionTable:
         room = _MAX_LABEL_WIDTH if choice.chosen else self._label_width
         if label.cell_length > room:
             label = cut_text(label.split(" (")[0], room + 4)
+        if star:
+            style = f"bold {SUCCESS}"
+        else:
+            style = "bold" if choice.chosen else ""
         return Content.assemble(
             (_get_symbol(self._question, choice), "bold $text-primary" if choice.chosen else FAINT),
             " ",
-            label.stylize(f"bold {SUCCESS}" if star else "bold" if choice.chosen else ""),
+            label.stylize(style),
             (star, f"bold {SUCCESS}"),
         )
 
@@ -251,7 +256,7 @@ class OptionTable:
             is_first = (choice.summary or choice.switch) and not has_drawback
             notes.insert(0 if is_first else len(notes), summary)
         if switch := describe_switch(row):
-            notes.insert(0, Content(f"⇄ {switch[0].upper()}{switch[1:]}"))
+            notes.insert(0, Content(f"⇄ {capitalize_first(switch)}"))
         if choice.chosen and self._question.assumed:
             notes.insert(0, Content.styled(ASSUMED, WARNING))
         return notes

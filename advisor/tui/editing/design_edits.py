@@ -140,7 +140,9 @@ class DesignEdits:
 
     def announce_defaults(self) -> None:
         """Show which answers come from which file, since a file can grant admin access."""
-        for note in self.defaults.list_notes(self.design) if self.defaults else ():
+        if not self.defaults:
+            return
+        for note in self.defaults.list_notes(self.design):
             self._owner.app.notify(note, timeout=_NOTE_SECONDS, markup=False)
 
     def translate_changes(self, changes: Changes) -> Changes:

@@ -91,13 +91,9 @@ class DesignStorage:
     @property
     def save_status(self) -> str:
         """The status for the header while ``is_saved`` is true."""
-        return (
-            "saved"
-            if self._work.origin
-            else "written"
-            if self._is_written
-            else self._work.made_from
-        )
+        if self._work.origin:
+            return "saved"
+        return "written" if self._is_written else self._work.made_from
 
     @property
     def alert(self) -> SaveAlert | None:

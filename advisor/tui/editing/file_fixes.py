@@ -39,7 +39,8 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
     For a design, a fix that the files cannot hold stays available, because it can be exported.
     """
     if work.original.files is None:
-        return CheckedFix(caveat="This changes only the design." * is_imported(work.design))
+        caveat = "This changes only the design." if is_imported(work.design) else ""
+        return CheckedFix(caveat=caveat)
     from advisor.actions.editing.file_edits import format_file_edits, list_file_edits
     from advisor.actions.fix.verified_fixes import explain_unconfirmed_fix
     from advisor.report.changes.write_back import (

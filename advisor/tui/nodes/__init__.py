@@ -1,1 +1,4 @@
-"""The view model and the wording of the Nodes screen."""
+"""The view model and the wording of the Nodes screen.
+
+Start with ``question``.
+"""

@@ -7,15 +7,14 @@ from typing import TYPE_CHECKING, Final
 
 from advisor import decisions
 from advisor.model.design import Design
-from advisor.model.dollars import format_whole_dollars
 from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import NODE_POOL_KINDS, OperatingSystem, PoolKind, Purchase
 from advisor.plan.capacity.required_sizes import is_workload_assumed, must_keep_spare_nodes
 from advisor.plan.nodes.node_groups import place_desired_nodes
-from advisor.report.layout.text import format_count
 from advisor.scheduling.cluster import RESOURCE_NAMES, Resources
 from advisor.sizing.node_split import NodeSplit, PodBasis
+from advisor.text import format_count, format_whole_dollars
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation

@@ -8,7 +8,7 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.report.architecture.model import ASSUMED, Symbol
+from advisor.report.architecture.model import ASSUMED, Symbol, mark_if_assumed
 from advisor.tui.picture.rows import Cell, Change, Column, Row
 from advisor.tui.rendering.theme import ERROR, FAINT, FRAME, MUTED
 from advisor.tui.rendering.wrapping import NUMBER
@@ -66,10 +66,13 @@ class ZoneColumns:
     def _describe_zone(self, column: Column) -> str:
         short = column.name.rpartition("-")[2]
         sign = {Change.ADDED: "+ ", Change.REMOVED: "- "}.get(column.change, "")
-        sign += ASSUMED * column.is_assumed
+        if column.is_assumed:
+            sign += ASSUMED
         names = [f" {sign}{column.name} ", f" {sign}AZ {short} ", f" {sign}{short} "]
         if column.is_down:
-            full, brief = (ASSUMED * column.is_assumed + name for name in (column.name, short))
+            full, brief = (
+                mark_if_assumed(name, column.is_assumed) for name in (column.name, short)
+            )
             names = [f" ✖ {full} down ", f" ✖ {brief} down ", f" {brief} down ", f"✖{brief}"]
         return next((name for name in names if len(name) <= self._inner), short[-self._inner :])
 
@@ -121,13 +124,16 @@ class ZoneColumns:
             return line
         step, margin = self._box + self._gap, 1 + self._indent
         start, end = spanned[0] * step + margin, spanned[-1] * step + self._box - margin
-        color = FAINT if is_removed else ERROR if part.status.lost else _COLORS.get(part.symbol)
+        color = _COLORS.get(part.symbol)
+        if is_removed:
+            color = FAINT
+        elif part.status.lost:
+            color = ERROR
         text = _describe_bar(row, end - start - 2)
         stroke, length = "┄" if is_removed else "━", end - start - 2 - len(text)
+        node = (REMOVED_NODE if is_removed else NODE, color or MUTED)
         first, last = (
-            (LOST_NODE, ERROR)
-            if self._columns[index].is_down and part.zones
-            else (REMOVED_NODE if is_removed else NODE, color or MUTED)
+            (LOST_NODE, ERROR) if self._columns[index].is_down and part.zones else node
             for index in (spanned[0], spanned[-1])
         )
         bar = Content.assemble(

@@ -12,9 +12,9 @@ from textual.content import Content
 from advisor.model.vocabulary import SubnetRole
 from advisor.report.architecture import model
 from advisor.report.architecture.model import Area
-from advisor.report.layout.text import format_count
 from advisor.report.wording.scenarios import OUTCOME_LABELS
 from advisor.scenarios import Outcome
+from advisor.text import format_count
 from advisor.tui.picture.cells import CHANGED, COUNT, SPOT_NODE, ZoneColumns
 from advisor.tui.picture.rows import Change, Dollars, Picture, Row, compute_remainder, round_cost
 from advisor.tui.picture.targets import SOFTWARE_PREFIX, VPC, ZONES, mark_target
@@ -207,7 +207,10 @@ class _Layout:
     def _draw_line(self, row: Row, middle: Content) -> Content:
         part, is_removed = row.part, row.change is Change.REMOVED
         sign = {Change.ADDED: "+ ", Change.REMOVED: "- "}.get(row.change, "")
-        style = ERROR if part.status.lost else "" if row.change is Change.NONE else CHANGED
+        if part.status.lost:
+            style = ERROR
+        else:
+            style = "" if row.change is Change.NONE else CHANGED
         label = Content.styled(f"{'' if row.is_zonal else sign}{row.label}", style)
         is_public = part.node_groups and part.place is SubnetRole.PUBLIC
         for fact in (part.brief if row.cells else "", "public" if is_public else ""):
@@ -308,7 +311,7 @@ def _mark_cost(usd: int, rows: Sequence[Row], *, is_partial: bool = False) -> st
     costs = [row.part.cost for row in rows if row.change is not Change.REMOVED]
     if not is_partial and all(cost is None or cost.complete for cost in costs):
         is_assumed = any(cost and cost.is_assumed for cost in costs)
-        return f"{model.ASSUMED * is_assumed}{usd:,}"
+        return model.mark_if_assumed(f"{usd:,}", is_assumed)
     return f"≥{usd:,}" if usd else "?"
 
 

@@ -7,10 +7,10 @@ from decimal import Decimal
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
-from advisor.model.dollars import subtract_rounded
 from advisor.model.vocabulary import SubnetRole
 from advisor.report.architecture import model
 from advisor.report.architecture.model import Architecture, Area, Member, Part
+from advisor.text import subtract_rounded
 
 _LABELS: Final = {
     model.INGRESS_BALANCER: "Ingress",
@@ -174,7 +174,7 @@ def _build_row(after: Part | None, before: Part | None, renamed: Mapping[str, st
         if resized or (after.brief, after.place) != (before.brief, before.place):
             change = Change.MODIFIED
     short = _LABELS.get(part.key)
-    label = model.ASSUMED * part.is_assumed + short if short else part.title
+    label = model.mark_if_assumed(short, part.is_assumed) if short else part.title
     return Row(part, label, change, cells, _get_usd(after), _get_usd(after) - _get_usd(before))
 
 

@@ -1,1 +1,4 @@
-"""Lays out the Problems list and the details of a row, without widgets."""
+"""Lays out the Problems list and the details of a row, without widgets.
+
+Start with ``rows``. ``table`` fits them into a pane.
+"""

@@ -13,7 +13,6 @@ from advisor.changes.losses import Loss, describe_condition, describe_loss
 from advisor.decisions.wording.field_titles import name_field
 from advisor.model import paths
 from advisor.model.text import printable
-from advisor.report.layout.text import capitalize_first
 from advisor.report.problems import (
     describe_causes,
     describe_exceeded_budget,
@@ -22,6 +21,7 @@ from advisor.report.problems import (
 )
 from advisor.report.wording.scenarios import describe_evidence, describe_open_result, name_failure
 from advisor.rules import Finding, State
+from advisor.text import capitalize_first
 from advisor.tui.problems.rows import ProblemRow, RowAction
 from advisor.tui.problems.rule_text import render_rule_text
 from advisor.tui.rendering.outcomes import describe_outcome, render_outcome

@@ -13,12 +13,12 @@ from advisor.decisions.wording.field_titles import name_field
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design, is_imported
 from advisor.model.text import printable
-from advisor.report.layout.text import format_count
 from advisor.report.problems import format_price, name_fix, name_problem
 from advisor.report.wording.outages import describe_unconfirmed_fix
 from advisor.report.wording.repairs import describe_unapplied
 from advisor.rules import Finding
 from advisor.scenarios import ScenarioResult
+from advisor.text import format_count
 from advisor.tui.problems.rule_text import render_rule_text
 from advisor.tui.questions.field_lookup import find_finding_field, locate_question
 from advisor.tui.rendering.problem_marks import PROBLEM_SYMBOLS
@@ -157,10 +157,9 @@ def mark_pending_fix(row: ProblemRow) -> ProblemRow:
 
 def _find_deciding_field(problem: Problem, design: Design) -> str:
     """Return the first field of the fix or of the findings that has a question, or ""."""
-    paths = [
-        *(fix.values if (fix := problem.fix or problem.manual_fix) else ()),
-        *(find_finding_field(f, design) for f in problem.findings if not f.about_file),
-    ]
+    fix = problem.fix or problem.manual_fix
+    paths = list(fix.values) if fix else []
+    paths += [find_finding_field(f, design) for f in problem.findings if not f.about_file]
     return next((path for path in paths if path and locate_question(path, design, None)), "")
 
 

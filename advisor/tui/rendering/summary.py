@@ -16,11 +16,11 @@ from advisor.model.queries.node_zones import count_node_zones
 from advisor.model.text import printable
 from advisor.recommend import Requirement, list_requirements
 from advisor.recommend.ranking.requirements import REGULATED
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.wording.scenarios import name_failure
 from advisor.report.wording.totals import format_exclusions, format_without_commitment
 from advisor.rules import Severity
 from advisor.scenarios import ScenarioId, ScenarioResult
+from advisor.text import format_dollars, format_remainder
 from advisor.tui.rendering.outcomes import render_outcome
 from advisor.tui.rendering.theme import (
     ERROR,
@@ -127,7 +127,7 @@ def _render_exceptions(workloads: Sequence[str], width: int) -> Content:
 
 def _split_exceptions(workloads: Sequence[str], count: int) -> tuple[Content, str]:
     names = Content(f"except for {printable(', '.join(workloads[:count]))}")
-    return names, f" and {len(workloads) - count} more" if workloads[count:] else ""
+    return names, format_remainder(len(workloads) - count)
 
 
 def _append_exceptions(line: Content, workloads: Sequence[str], width: int) -> Content:

@@ -9,6 +9,7 @@ from typing import Final
 
 from textual.content import Content
 
+from advisor.text import join_first
 from advisor.tui.rendering.theme import MUTED
 
 _GAP: Final = Content("  ")
@@ -39,8 +40,10 @@ def _find_start_of_cut_match(text: str, end: int, whole: re.Pattern[str]) -> int
 
 def fit_phrases(phrases: Sequence[Content], width: int, height: int) -> list[Content]:
     """Pack ``phrases`` into at most ``height`` lines. The last line counts those left out."""
+    if height <= 0:
+        return []
     lines: list[Content] = []
-    for position, phrase in enumerate(phrases if height > 0 else ()):
+    for position, phrase in enumerate(phrases):
         left = len(phrases) - position - 1
         reserved = len(f" +{left} more") if left and len(lines) == height else 0
         if lines and lines[-1].cell_length + len(_GAP) + phrase.cell_length + reserved <= width:
@@ -58,8 +61,10 @@ def fit_phrases(phrases: Sequence[Content], width: int, height: int) -> list[Con
 
 def fit_whole_phrases(phrases: Sequence[Content], width: int, height: int) -> list[Content]:
     """Pack the leading ``phrases`` that fit into ``height`` lines, and cut none of them."""
+    if width <= 2:
+        return []
     lines: list[Content] = []
-    for phrase in phrases if width > 2 else ():
+    for phrase in phrases:
         if lines and lines[-1].cell_length + len(_GAP) + phrase.cell_length <= width:
             lines[-1] += _GAP + phrase
             continue
@@ -102,8 +107,7 @@ def count_fitting_texts(texts: Sequence[str], max_words: int) -> int:
 def join_whole_names(names: Sequence[str], width: int) -> str:
     """Join the leading ``names`` that fit into ``width``, and count the others."""
     for count in range(len(names), 0, -1):
-        rest = f" and {len(names) - count} more" if names[count:] else ""
-        if len(text := ", ".join(names[:count]) + rest) <= width:
+        if len(text := join_first(names, count)) <= width:
             return text
     return ""
 

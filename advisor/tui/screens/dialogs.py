@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from functools import partial
 from inspect import isawaitable
+from pathlib import Path
 from typing import Any, ClassVar, NamedTuple, TypeVar
 
 from textual import events
@@ -28,7 +29,8 @@ CANCEL_BINDING: BindingType = Binding("escape", "dismiss(None)", "Cancel", id="d
 class Dialog(ModalScreen[T | None]):
     """A box with a title, an introduction, a body, a note and key hints. Esc returns None."""
 
-    CSS_PATH = "dialogs.tcss"
+    # Textual would look for a relative path beside each subclass.
+    CSS_PATH = Path(__file__).resolve().with_name("dialogs.tcss")
     REMARK: ClassVar[str] = ""
     """A sentence after the key hints."""
 
@@ -127,7 +129,7 @@ class FormDialog(Dialog[T]):
         self.labels = [Static(Content(label)) for label in rows]
         self.inputs = list(rows.values())
         for label in self.labels:
-            label.styles.width = max(len(name) + 2 * bool(name) for name in rows)
+            label.styles.width = max(len(name) + 2 if name else 0 for name in rows)
 
     def compose_body(self) -> ComposeResult:
         """Create the rows."""

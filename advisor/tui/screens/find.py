@@ -57,8 +57,10 @@ class FindScreen(FilterDialog[SearchItem]):
                 options.append(Option(Content.styled(section, "bold $text-primary"), disabled=True))
             options += [Option(item.draw(width), id=position) for position, item in group]
         self.list.set_options(options or [Option("No matches.", disabled=True)])
-        self.list.highlighted = (0 if is_ranked else 1) if found else None
-        if not found:
+        if found:
+            self.list.highlighted = 0 if is_ranked else 1
+        else:
+            self.list.highlighted = None
             self.show_note("")
 
     @property

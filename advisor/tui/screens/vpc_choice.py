@@ -28,7 +28,7 @@ from advisor.report.existing_vpc import (
     describe_routed_networks,
     list_subnet_cells,
 )
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 from advisor.tui import is_served_to_browser
 from advisor.tui.rendering.theme import ERROR, MUTED, TICKED, UNTICKED, WARNING
 from advisor.tui.screens.dialogs import (
@@ -180,7 +180,8 @@ class SubnetChoice(Dialog[bool]):
     def on_mount(self) -> None:
         """Fill the table."""
         self._is_wide = self.app.size.width >= _WIDE_FROM
-        self._table.add_columns(*SUBNET_HEADER, *(("ID", "Left out") if self._is_wide else ()))
+        header = (*SUBNET_HEADER, "ID", "Left out") if self._is_wide else SUBNET_HEADER
+        self._table.add_columns(*header)
         self._table.add_rows(map(self._build_row, self._subnets))
         self._show_notes()
 

@@ -73,7 +73,9 @@ def _fit_widths(
     ]
     flexible = [index for index in range(len(widths)) if index not in right]
     for _ in range(sum(widths) + _GAP * (len(widths) - 1) - width):
-        widest = max(flexible, key=lambda index: widths[index] - advantage * (index == 0))
+        widest = max(
+            flexible, key=lambda index: widths[0] - advantage if index == 0 else widths[index]
+        )
         if widths[widest] <= _MIN_WIDTH:
             break
         widths[widest] -= 1

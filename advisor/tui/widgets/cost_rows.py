@@ -25,10 +25,9 @@ from advisor.report.cost.estimate import (
 )
 from advisor.report.cost.outlook import describe_undersizing
 from advisor.report.cost.prices import label_price_kind
-from advisor.report.layout.amounts import format_dollars
-from advisor.report.layout.text import capitalize_first
 from advisor.report.wording.totals import describe_total, format_total
 from advisor.sizing.counts import add_missing_nodes
+from advisor.text import capitalize_first, format_dollars
 from advisor.tui.messages import JumpWanted
 from advisor.tui.picture import build_picture
 from advisor.tui.picture.layout import format_cost
@@ -93,10 +92,11 @@ class CostView(RowPage):
         if largest := _list_parts(evaluation)[:_MAX_LARGEST]:
             shares = (f"{part.label} {part.usd / (bill.total or 1):.0%}" for part in largest)
             notes.append(f"Largest parts: {', '.join(shares)}.")
+        qualifier = "≥" if bill.is_lower_bound else ""
         yield PageRow(
             "total",
             Content.assemble(("Total", "bold"), *((f" · {text}", WARNING) for text in caveats)),
-            Content.styled(f"{'≥' * bill.is_lower_bound}{round(bill.total):,}   ", "bold"),
+            Content.styled(f"{qualifier}{round(bill.total):,}   ", "bold"),
             title=f"{capitalize_first(format_total(bill))}/month",
             about=Content("\n".join(notes)),
         )

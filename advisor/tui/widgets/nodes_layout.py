@@ -7,9 +7,9 @@ from typing import Final
 from textual.content import Content
 
 from advisor.model.design import cluster_exists
-from advisor.model.dollars import format_whole_dollars
 from advisor.recommend.type_comparison import TypeOption
 from advisor.sizing.node_split import PodBasis
+from advisor.text import format_usd, format_whole_dollars
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import TableLine
 from advisor.tui.nodes import wording
@@ -67,15 +67,15 @@ class NodesLayout:
         groups = self._draw_rows(self._groups, group, cursor, group_lines)
         types = self._draw_rows(types, position - len(self._groups), cursor, room - len(groups))
         spare = room - len(groups) - len(types)
-        lines_above = [
-            *groups,
-            *[_BLANK] * (spare > 1),
-            *map(TableLine, bars),
-            *[_BLANK] * (spare > 0),
-            heading,
-            *types,
-            *[_BLANK] * (spare > 2),
-        ]
+        lines_above = list(groups)
+        if spare > 1:
+            lines_above.append(_BLANK)
+        lines_above += map(TableLine, bars)
+        if spare > 0:
+            lines_above.append(_BLANK)
+        lines_above += [heading, *types]
+        if spare > 2:
+            lines_above.append(_BLANK)
         left = self._height - len(lines_above)
         notes = wrap_text(Content(" ").join(self._fit_notes(position, left)), width, left)
         return [*lines_above, *map(TableLine, notes), *[_BLANK] * (left - len(notes))]
@@ -137,7 +137,7 @@ class NodesLayout:
         if has_pods:
             cells["Pods"] = str(node.fill.requests.pods if node.fill else 0)
             cells["Limit"] = wording.name_limit(node)
-            cells[f"{per} pod"] = "-" if node.usd_per_pod is None else f"${node.usd_per_pod:,}"
+            cells[f"{per} pod"] = "-" if node.usd_per_pod is None else format_usd(node.usd_per_pod)
         else:
             cells[f"{per} node"] = (
                 "?" if node.monthly_usd is None else format_whole_dollars(node.monthly_usd)

@@ -14,7 +14,7 @@ from textual.geometry import Size
 from textual.message import Message
 
 from advisor.actions.problem_order import ProblemKind
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 from advisor.tui.decision.table import TableLine
 from advisor.tui.problems.details import render_summary
 from advisor.tui.problems.rows import ProblemRow
@@ -122,7 +122,8 @@ def _render_rule(
     rules = dict.fromkeys(finding.rule for finding in row.problem.findings) if row.problem else ()
     title = row.fix if names_fix else ", ".join(rules)
     counts = _count_rows(below)
-    more = f" ↓ {', '.join(counts[:1] if names_fix else counts)} " if below else ""
+    shown = counts[:1] if names_fix else counts
+    more = f" ↓ {', '.join(shown)} " if below else ""
     left = Content.assemble(("─ ", FRAME), (title, "bold"), " ") if title else Content()
     left = left.truncate(width - len(more) - 1, ellipsis=True)
     fill = "─" * (width - left.cell_length - len(more) - 1)

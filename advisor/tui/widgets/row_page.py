@@ -12,6 +12,7 @@ from textual.content import Content
 from textual.geometry import Region
 from textual.widgets import OptionList, Static
 
+from advisor.text import capitalize_first
 from advisor.tui.rendering.summary import align_right
 from advisor.tui.rendering.theme import CURSOR, MUTED
 from advisor.tui.rendering.wrapping import wrap_text
@@ -136,7 +137,7 @@ class RowPage(Horizontal):
     def enter_label(self) -> str:
         """What Enter does on the row under the cursor."""
         label = row.action[0] if (row := self.current_row) and row.action else ""
-        return label[:1].upper() + label[1:]
+        return capitalize_first(label)
 
     def take_focus(self) -> None:
         """Focus the list, or the preview if it fills the screen."""
@@ -187,7 +188,10 @@ class RowPage(Horizontal):
     def _render_row(self, position: int) -> Content:
         row = self.rows[position]
         width = max(20, self._list.scrollable_content_region.width - 1)  # a gap to the scrollbar
-        marker = f"{CURSOR} " if position == self._cursor else "  " * bool(row.id)
+        if position == self._cursor:
+            marker = f"{CURSOR} "
+        else:
+            marker = "  " if row.id else ""
         label, value = Content.assemble((marker, "bold $text-primary"), row.label), row.value
         if row.note and label.cell_length + len(row.note) + value.cell_length + 3 <= width:
             value = Content.assemble((f"{row.note} ", MUTED), value)

@@ -9,7 +9,6 @@ from textual.content import Content
 
 from advisor.availability import DowntimeBreakdown, DowntimeTerm, Sla, describe_minutes
 from advisor.report.failures.availability import format_frequency_and_duration
-from advisor.report.layout.text import capitalize_first
 from advisor.report.wording.downtime import API_LABEL, DATA_LABEL, WORKLOAD_LABEL
 from advisor.report.wording.scenarios import (
     describe_assumptions,
@@ -20,6 +19,7 @@ from advisor.report.wording.scenarios import (
     name_failure,
 )
 from advisor.scenarios import Outcome, ScenarioResult
+from advisor.text import capitalize_first
 from advisor.tui.rendering.outcomes import OUTCOME_SYMBOLS, render_outcome
 from advisor.tui.rendering.theme import MUTED, WARNING
 from advisor.tui.widgets.detail_list import DetailRow, build_heading_row, pad_or_truncate
@@ -70,12 +70,13 @@ def _build_scenario_row(
     result: ScenarioResult, outcome_width: int, *, is_required: bool
 ) -> DetailRow:
     scenario = result.scenario
-    title = f"{scenario.title} (required)" if is_required else scenario.title
+    suffix = " (required)" if is_required else ""
+    title = scenario.title + suffix
 
     def draw(width: int) -> Content:
         seen = describe_observation(scenario) if width >= _WIDTH_WITH_FREQUENCY else ""
         is_narrow = width < _WIDTH_WITH_FULL_TITLES
-        name = f"{name_failure(scenario)}{' (required)' * is_required}" if is_narrow else title
+        name = name_failure(scenario) + suffix if is_narrow else title
         start = Content(f"  {pad_or_truncate(name, 25 if is_narrow else 45)} ")
         start += render_outcome(result).truncate(outcome_width + 2, pad=True)
         cause = pad_or_truncate(result.cause, width - start.cell_length - len(seen) - 1)
@@ -90,12 +91,10 @@ def _build_scenario_row(
         for name, impact in (("Workloads", result.workloads), ("API", result.api))
         for symbol, style in [OUTCOME_SYMBOLS[impact.outcome]]
     )
-    lines = [
-        Content.styled(title, "bold"),
-        *impacts,
-        *([Content(describe_assumptions(result.assumptions))] if result.assumptions else []),
-        Content.styled(describe_evidence(scenario), MUTED),
-    ]
+    lines = [Content.styled(title, "bold"), *impacts]
+    if result.assumptions:
+        lines.append(Content(describe_assumptions(result.assumptions)))
+    lines.append(Content.styled(describe_evidence(scenario), MUTED))
     return DetailRow(f"scenario-{scenario.id}", draw, Content("\n").join(lines))
 
 

@@ -18,7 +18,6 @@ from textual.widgets import OptionList, Static
 
 from advisor.actions.new_design import Suggestion, Suggestions
 from advisor.recommend.layouts import describe_instances
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.new_design import (
     describe_address_fit,
     describe_shortfall,
@@ -29,6 +28,7 @@ from advisor.report.new_design import (
 )
 from advisor.report.wording.designs import describe_excess
 from advisor.report.wording.totals import format_total
+from advisor.text import format_dollars
 from advisor.tui.base_app import BaseApp
 from advisor.tui.rendering.summary import render_summary_line
 from advisor.tui.rendering.theme import ERROR, MUTED, SUCCESS, WARNING

@@ -1,4 +1,7 @@
-"""How each provisioning tool upgrades a cluster: its inventory, file edits and commands."""
+"""How each provisioning tool upgrades a cluster: its inventory, file edits and commands.
+
+Start with ``base`` for the interface, and then the module of the tool.
+"""
 
 from __future__ import annotations
 

@@ -172,10 +172,11 @@ class ToolUpgrade(ABC):
         managed += separate
         names |= {each.name for each in separate}
         how = "Each step upgrades it by one minor version."
+        node_pools = list_node_pools(design) if design.control_plane.managed else ()
         components = (
             Component(ComponentKind.CONTROL_PLANE, deployment.name, how, deployment.start),
             *managed,
-            *(list_node_pools(design) if design.control_plane.managed else ()),
+            *node_pools,
             *list_unmanaged_addons(design, names, deployment.end, deployment.catalog),
         )
         if not self.disk_losses:

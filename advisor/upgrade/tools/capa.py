@@ -97,7 +97,7 @@ class ClusterApiUpgrade(ToolUpgrade):
     ) -> Iterator[DocumentEdit]:
         minor = step.rung.end
         # Machines need a full version. EKS ignores the patch number.
-        version = f"v{step.version}" + ".0" * (step.version == minor)
+        version = f"v{minor}.0" if step.version == minor else f"v{step.version}"
         for i, each in enumerate(documents):
             kind, spec = each.get("kind"), get_nested(each, "spec") or {}
             if kind in _CONTROL_PLANES and not step.rung.stop:
@@ -111,10 +111,16 @@ class ClusterApiUpgrade(ToolUpgrade):
                     yield set_value((i, "spec", "template", "spec", "version"), version)
             elif kind == _MANAGED_POOL:
                 yield from _build_ami_edits(i, spec, al2023=al2023)
-            for j, addon in list_mappings(spec.get("addons") if self.deployment.has_files else ()):
-                name, pinned = str(addon.get("name")), str(addon.get("version"))
-                if build := choose_addon_build(name, pinned, minor, self.deployment.catalog):
-                    yield set_value((i, "spec", "addons", j, "version"), build)
+            if self.deployment.has_files:
+                yield from self._build_addon_edits(i, spec, minor)
+
+    def _build_addon_edits(
+        self, i: int, spec: Mapping[str, Any], minor: str
+    ) -> Iterator[DocumentEdit]:
+        for j, addon in list_mappings(spec.get("addons")):
+            name, pinned = str(addon.get("name")), str(addon.get("version"))
+            if build := choose_addon_build(name, pinned, minor, self.deployment.catalog):
+                yield set_value((i, "spec", "addons", j, "version"), build)
 
     @property
     def variables(self) -> Variables:

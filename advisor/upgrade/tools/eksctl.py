@@ -254,8 +254,9 @@ class EksctlUpgrade(ToolUpgrade):
             yield file.call_eksctl("update addon")
         # Without a config file, eksctl rejects an add-on that has Pod Identity associations.
         has_identities = get_nested(config, "addonsConfig", "autoApplyPodIdentityAssociations")
-        for name in () if file.path else listed:
-            yield from self._eks.upgrade_addon(name, minor, has_role=True)
+        if not file.path:
+            for name in listed:
+                yield from self._eks.upgrade_addon(name, minor, has_role=True)
         for name in _list_implicit_addons(config):
             if has_identities and name == "vpc-cni":
                 yield from self._eks.upgrade_addon(name, minor, has_role=True)

@@ -44,6 +44,7 @@ from advisor.formats.terraform.references import strip_instance_key
 from advisor.formats.terraform.root_commands import TerraformRoot
 from advisor.formats.terraform.unit_addresses import find_unit
 from advisor.formats.yaml.splice import NotMergedError
+from advisor.text import capitalize_first
 from advisor.upgrade.addons import choose_addon_build, describe_pinned_addon
 from advisor.upgrade.eks_commands import EksCommands, describe_fargate_profile
 from advisor.upgrade.inventory import Component, ComponentKind
@@ -135,7 +136,7 @@ class TerraformUpgrade(ToolUpgrade):
                 how = describe_initial_size(old)
                 yield Component(ComponentKind.CONFIGURATION, old.name, how, manual=True)
         for name, loss in self._find_timeouts(self._upgraded).items():
-            how = f"{loss.message[0].upper()}{loss.message[1:]}. Raise its update timeout first."
+            how = f"{capitalize_first(loss.message)}. Raise its update timeout first."
             yield Component(ComponentKind.CONFIGURATION, name, how, manual=True)
         yield from map(describe_fargate_profile, before.fargate_profiles)
         for addon, upgraded in zip(before.addons, after.addons, strict=False):
@@ -374,17 +375,20 @@ class TerraformUpgrade(ToolUpgrade):
     def _build_follow_up_steps(
         self, eks: EksCommands, hop: UpgradeHop, old: VersionInventory, new: VersionInventory
     ) -> Iterator[Step]:
-        for group in old.node_groups if hop.nodes else ():
-            is_manual = group.custom_ami or group.fixed_template or self.has_local_data(group.name)
-            if group.managed or is_manual:
-                continue
-            if hop.stop and group in new.node_groups:
-                continue  # it is not behind the control plane
-            yield self._build_name_lookup("GROUP", group.auto_scaling_group)
-            if group.refreshes:  # Terraform starts the refresh, but does not wait for it
-                yield eks.wait_for_instance_refresh(expand_variable("GROUP"))
-            else:
-                yield eks.refresh_instances(expand_variable("GROUP"))
+        if hop.nodes:
+            for group in old.node_groups:
+                is_manual = (
+                    group.custom_ami or group.fixed_template or self.has_local_data(group.name)
+                )
+                if group.managed or is_manual:
+                    continue
+                if hop.stop and group in new.node_groups:
+                    continue  # it is not behind the control plane
+                yield self._build_name_lookup("GROUP", group.auto_scaling_group)
+                if group.refreshes:  # Terraform starts the refresh, but does not wait for it
+                    yield eks.wait_for_instance_refresh(expand_variable("GROUP"))
+                else:
+                    yield eks.refresh_instances(expand_variable("GROUP"))
         if not hop.stop:
             roles = {a.name: a.has_role for a in new.addons if not a.build and not a.lookup}
             yield from eks.upgrade_addons(roles, hop.end)

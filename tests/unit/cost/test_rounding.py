@@ -3,17 +3,12 @@
 from decimal import Decimal
 
 from advisor.cost.parts import CostPart
-from advisor.model.dollars import format_dollar_change
 from tests.support.tables import named_cases
 from tests.unit.recommend.records import line
 
 
 def parse(amounts):
     return [Decimal(usd) for usd in amounts.split()]
-
-
-def test_a_change_has_its_sign():
-    assert list(map(format_dollar_change, (1406, -3, 0))) == ["+$1,406", "-$3", "$0"]
 
 
 @named_cases(

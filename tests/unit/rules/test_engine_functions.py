@@ -11,7 +11,6 @@ from hypothesis import strategies as st
 
 from advisor.catalog import bundled
 from advisor.errors import RuleError
-from advisor.model.dollars import format_whole_dollars
 from advisor.rules import functions as f
 from advisor.rules.engine import build_rule_environment
 from advisor.rules.functions import MissingFact
@@ -208,10 +207,3 @@ def test_names_of_buckets(store: str, taken: bool) -> None:
 def test_a_store_outside_s3_is_not_checked_as_a_bucket() -> None:
     with pytest.raises(MissingFact):
         f.has_valid_bucket_name("memfs://tests")
-
-
-@pytest.mark.parametrize(
-    ("amount", "expected"), [(955, "$955"), (1908.6, "$1,909"), (12500.4, "$12,500"), (0.2, "$0")]
-)
-def test_an_amount_is_shown_in_whole_dollars(amount, expected):
-    assert format_whole_dollars(amount) == expected

@@ -1,1 +1,4 @@
-"""Describe AWS resources as ``origin.declared``, the facts that rules check."""
+"""Describe AWS resources as ``origin.declared``, the facts that rules check.
+
+Start with ``resources``.
+"""

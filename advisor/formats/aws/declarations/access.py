@@ -137,7 +137,9 @@ def _declare_foreign_partition(context: ResourceImport, declared: DeclarationRec
     partition = get_aws_partition(context.layout.region)
     for owner in context.resources.find_by_type(ROLE, *POLICIES):
         inline = (policy.get("PolicyDocument") for policy in owner.get("Policies").items())
-        for document in (owner.get("PolicyDocument"), *inline) if owner.is_created else ():
+        if not owner.is_created:
+            continue
+        for document in (owner.get("PolicyDocument"), *inline):
             for arn in (arn for each in read_policy(document) for arn in each.resources):
                 match = _PARTITION.match(arn)
                 if match and match[1] != partition:

@@ -6,6 +6,7 @@ use with encrypted volumes"; hashicorp/terraform-provider-aws#8042 and #29282 fo
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Final
 
@@ -38,18 +39,17 @@ from advisor.formats.iam_policy import (
 from advisor.formats.importing.node_groups import ImportedNodeGroup
 from advisor.model.sections.declarations import KeyUser
 from advisor.model.vocabulary import Tool
-from advisor.patterns import LazyPattern
 
 _ACCOUNT_ROOT: Final = Principal("AWS", "arn:${partition}:iam::${account_id}:root")
 _DEFAULT_KEY_POLICY: Final = (Statement("Allow", ("kms:*",), (_ACCOUNT_ROOT,)),)
 """It lets IAM policies grant access. Those of a service-linked role cannot be changed."""
 VOLUME_ACTIONS: Final = ("kms:CreateGrant", "kms:GenerateDataKeyWithoutPlaintext")
 _LOG_ACTIONS: Final = ("kms:Encrypt", "kms:Decrypt", "kms:GenerateDataKey")
-_AUTO_SCALING_ROLE: Final = LazyPattern(
+_AUTO_SCALING_ROLE: Final = re.compile(
     r"ServiceRoleForAutoScaling|aws_iam_service_linked_role\.[\w-]*(?:auto_?scaling|asg)"
 )
 _AUTO_SCALING_PATH: Final = "role/aws-service-role/autoscaling.amazonaws.com/"
-_ACCOUNT_OR_CALLER: Final = LazyPattern(
+_ACCOUNT_OR_CALLER: Final = re.compile(
     r"AWS::AccountId|account_id|aws_caller_identity\.|aws_iam_session_context\."
 )
 

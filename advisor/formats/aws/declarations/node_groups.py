@@ -24,19 +24,18 @@ from advisor.formats.aws.view_values import SET_BY_TOOL
 from advisor.formats.import_result import Place, ValueOrigin
 from advisor.formats.importing.node_groups import ROOT_DEVICES, ImportedNodeGroup
 from advisor.model.vocabulary import ImageFamily
-from advisor.patterns import LazyPattern
 
 _CLUSTER_TAG: Final = "kubernetes.io/cluster/"
 _AUTOSCALER_TAG: Final = "k8s.io/cluster-autoscaler/"
 _DEFAULT_VOLUME_GIB: Final = 20
-_BOOTSTRAP_CLUSTER: Final = LazyPattern(
+_BOOTSTRAP_CLUSTER: Final = re.compile(
     r"^[ \t]*(?:sudo |bash )*/etc/eks/bootstrap\.sh +(['\"]?)([A-Za-z0-9][\w-]*)\1(?=\s|$)",
     re.MULTILINE,
 )
-_NODE_CONFIG_CLUSTER: Final = LazyPattern(
+_NODE_CONFIG_CLUSTER: Final = re.compile(
     r"^spec:\n +cluster:\n +name: (['\"]?)([A-Za-z0-9][\w-]*)\1$", re.MULTILINE
 )
-_RELEASE_DATE: Final = LazyPattern(r"1\.[0-9.]+-(20[0-9]{2})\.?([0-9]{2})\.?([0-9]{2})")
+_RELEASE_DATE: Final = re.compile(r"1\.[0-9.]+-(20[0-9]{2})\.?([0-9]{2})\.?([0-9]{2})")
 """An Amazon Linux or Windows AMI release. Those of Bottlerocket have no date."""
 _BESIDE_LAUNCH_TEMPLATE: Final = {"DiskSize": "disk size", "RemoteAccess": "remote access"}
 
@@ -170,7 +169,9 @@ def _describe_volumes(
         return {
             "root_key_without_encryption": is_off and bool(key.reference or key.nonempty_text())
         }
-    for mapping in mappings if device else ():
+    if not device:
+        return {}
+    for mapping in mappings:
         name, size = mapping.get("DeviceName"), mapping.get("Ebs", "VolumeSize").integer() or 0
         # User data can mount a data volume, but a root device name shows a mistake.
         is_unused = name.text() in ROOT_DEVICES or (

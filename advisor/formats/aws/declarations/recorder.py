@@ -13,7 +13,6 @@ from advisor.formats.reader_context import DesignRecorder, slugify_name
 from advisor.formats.yaml.documents import parse_documents
 from advisor.model.sections.declarations import Credentials, Installer, UserDataFormat
 from advisor.model.text import printable
-from advisor.patterns import LazyPattern
 
 Fields = dict[str, Any]
 
@@ -38,22 +37,22 @@ IMAGE_TAG: Final = "image.tag"
 RESERVED_ENIS: Final = "settings.reservedENIs"
 READINESS_PROBE: Final = "readinessProbe"
 
-_IMAGE_VERSION: Final = LazyPattern(r"v?\d{1,3}\.\d{1,3}\.\d{1,3}")
+_IMAGE_VERSION: Final = re.compile(r"v?\d{1,3}\.\d{1,3}\.\d{1,3}")
 _MAX_TEXT: Final = 300
 _MAX_VALUES: Final = 200
 _MAX_DEPTH: Final = 6
-_OWN_CREDENTIALS: Final = LazyPattern(
+_OWN_CREDENTIALS: Final = re.compile(
     r"serviceAccount\.(create|name|annotations)|(?<!keepTLS)secret|accessKey|(^|\.)(extra)?env"
     r"|podAnnotations",
     re.IGNORECASE,
 )
 """Helm values that can supply credentials in a way that the files do not show."""
-_NARROW_POLICY: Final = LazyPattern(
+_NARROW_POLICY: Final = re.compile(
     r"arn:[^:]+:iam::aws:policy/(?:service-role/)?((?:AmazonEKS|AmazonEC2ContainerRegistry"
     r"|AmazonEBSCSI|AmazonEFSCSI|AmazonSSM|AmazonS3|CloudWatch|AWSXray|AWSXRay)[\w-]*)"
 )
 """AWS managed policies that are limited to one service. Others may include any permission."""
-_BOOTSTRAP_CALL: Final = LazyPattern(
+_BOOTSTRAP_CALL: Final = re.compile(
     r"^\s*(?:sudo |bash |exec )*/etc/eks/bootstrap\.sh\b", re.MULTILINE
 )
 

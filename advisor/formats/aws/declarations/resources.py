@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Final
+from typing import Any, Final
 
 from advisor.formats.aws.declarations.access import declare_access
 from advisor.formats.aws.declarations.addons import declare_addons
@@ -232,11 +232,12 @@ def _declare_fargate_profile(
         for selector in listed.items()
     ]
     subnets = context.layout.find_subnets(list_subnet_keys(profile.get("Subnets")))
-    fields = {
+    fields: dict[str, Any] = {
         "reserved_name": name.startswith("eks-"),
         "public_subnets": any(subnet.role is SubnetRole.PUBLIC for subnet in subnets),
-        **({} if listed.is_unresolved else describe_fargate_selectors(selectors)),
     }
+    if not listed.is_unresolved:
+        fields |= describe_fargate_selectors(selectors)
     declared.add(
         "fargate_profiles", name or logical_id_to_slug(profile.name), profile.place, fields
     )

@@ -38,16 +38,15 @@ from advisor.model.vocabulary import (
     OperatingSystem,
     VolumeType,
 )
-from advisor.patterns import LazyPattern
 
-_MAX_PODS: Final = LazyPattern(r"(?:--max-pods[= ]|max-pods\s*=\s*|maxPods:\s*)([0-9]{1,4})")
+_MAX_PODS: Final = re.compile(r"(?:--max-pods[= ]|max-pods\s*=\s*|maxPods:\s*)([0-9]{1,4})")
 _INSTANCE_STORE_USES: Final = {
     "raid0": r"localStorage:[\s{]+strategy: \W?RAID0|ephemeral-storage\W+bind|--local-disks raid0",
     "volumes": r"localStorage:[\s{]+strategy: \W?Mount|--local-disks mount",
 }
 """As nodeadm, Bottlerocket and the bootstrap script of Amazon Linux 2 spell them."""
-_MINOR: Final = LazyPattern(r"1\.([0-9]{1,3})")
-_IMAGE: Final = LazyPattern(r"ami-[0-9a-f]+")
+_MINOR: Final = re.compile(r"1\.([0-9]{1,3})")
+_IMAGE: Final = re.compile(r"ami-[0-9a-f]+")
 _LAUNCH_TEMPLATE_FIELDS: Final = ("instance_types", "image_family", "root.", "imds.")
 
 

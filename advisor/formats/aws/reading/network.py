@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from ipaddress import ip_network
 from typing import Final
 
@@ -29,11 +30,10 @@ from advisor.formats.reader_context import (
 )
 from advisor.model.sections.infrastructure import Network
 from advisor.model.vocabulary import NatMode, SubnetRole
-from advisor.patterns import LazyPattern
 
-_VPC_ID: Final = LazyPattern(r"vpc-[0-9a-f]+")
-_NAT_ID: Final = LazyPattern(r"nat-[0-9a-f]+")
-_SERVICE: Final = LazyPattern(
+_VPC_ID: Final = re.compile(r"vpc-[0-9a-f]+")
+_NAT_ID: Final = re.compile(r"nat-[0-9a-f]+")
+_SERVICE: Final = re.compile(
     r"(?:cn\.)?com\.amazonaws\.(?:\$\{[^}]*\}|[a-z0-9-]+)\.([a-z0-9][a-z0-9.-]*)"
 )
 

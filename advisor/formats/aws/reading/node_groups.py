@@ -156,7 +156,9 @@ def _read_managed_node_group(context: ResourceImport, group: AwsResource) -> Imp
         pool.fields["kubernetes_version"] = SourcedValue(
             version.nonempty_text(), ValueOrigin.READ, version.place, version.note
         )
-    spot_percent = None if capacity.nonempty_text() is None else (100 if spot else 0)
+    spot_percent = None
+    if capacity.nonempty_text() is not None:
+        spot_percent = 100 if spot else 0
     set_field_or_default(
         pool, "spot_percent", capacity, spot_percent, 0, "the capacity type defaults to On-Demand"
     )

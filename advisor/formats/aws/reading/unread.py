@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from advisor.formats.aws.reading.context import ResourceImport
 from advisor.formats.aws.resources import AwsResource
 from advisor.formats.importing.billable_resources import BILLABLE_TYPES, describe_billable_resource
 from advisor.formats.reader_context import find_unread_values
-
-if TYPE_CHECKING:
-    pass
 
 _IAM_RESOURCE_TYPES: Final = frozenset(
     {"AWS::IAM::Role", "AWS::IAM::InstanceProfile", "AWS::IAM::Policy", "AWS::IAM::ManagedPolicy",

@@ -10,14 +10,13 @@ from advisor.formats.import_result import ValueOrigin
 from advisor.formats.importing.node_groups import ImportedNodeGroup
 from advisor.formats.reader_context import DesignRecorder, SourcedValue, get_nested
 from advisor.model.vocabulary import TaintEffect
-from advisor.patterns import LazyPattern
 
 _SUBSTITUTION: Final = r"\$\([^)\n]*\)|\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|`[^`\n]*`"
 """Text that a shell, a template or the deployment replaces. It can contain spaces and quotes."""
 _FLAG_VALUE: Final = rf"[= ][\"']?((?:{_SUBSTITUTION}|[^\s\"'\\])+)"
-_LABELS: Final = LazyPattern(f"--node-labels{_FLAG_VALUE}")
-_TAINTS: Final = LazyPattern(f"--register-with-taints{_FLAG_VALUE}")
-_RESOLVED_LATER: Final = LazyPattern(r"[$`]|\{\{")
+_LABELS: Final = re.compile(f"--node-labels{_FLAG_VALUE}")
+_TAINTS: Final = re.compile(f"--register-with-taints{_FLAG_VALUE}")
+_RESOLVED_LATER: Final = re.compile(r"[$`]|\{\{")
 _LATER_REASON: Final = "the user data sets it to a value that is resolved later"
 
 
@@ -49,7 +48,7 @@ def read_kubelet_settings(
         group.fields["taints"] = SourcedValue(known_taints, ValueOrigin.READ, place)
 
 
-def _list_flag_values(flag: LazyPattern, text: str) -> list[str]:
+def _list_flag_values(flag: re.Pattern[str], text: str) -> list[str]:
     match = flag.search(text)
     return re.sub(_SUBSTITUTION, "$", match[1]).split(",") if match else []
 
@@ -69,9 +68,11 @@ def _list_bottlerocket_settings(text: str) -> tuple[list[str], list[str]]:
 
 
 def _list_assignments(table: Any) -> list[str]:
+    if not isinstance(table, dict):
+        return []
     return [
         f"{key}={value}"
-        for key, values in (table.items() if isinstance(table, dict) else ())
+        for key, values in table.items()
         for value in (values if isinstance(values, list) else [values])
     ]
 
@@ -87,4 +88,6 @@ def _parse_taint(text: str) -> dict[str, str] | None:
 
 def build_taint(key: str, value: str, effect: TaintEffect) -> dict[str, str]:
     """Return a taint as it appears in a design."""
-    return {"key": key, **({"value": value} if value else {}), "effect": effect.value}
+    if value:
+        return {"key": key, "value": value, "effect": effect.value}
+    return {"key": key, "effect": effect.value}

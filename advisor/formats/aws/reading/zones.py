@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
@@ -19,19 +20,18 @@ from advisor.formats.aws.resources import AwsResources
 from advisor.formats.aws.values import AzIndex, ResourceReference, UnknownValue
 from advisor.formats.import_result import Place
 from advisor.model.sections.infrastructure import Placement
-from advisor.patterns import LazyPattern
 
-_ZONE: Final = LazyPattern(r"([a-z]{2,4}(?:-[a-z]+)+-[0-9])([a-z])")
-_LETTER: Final = LazyPattern(r"\$\{AWS::Region\}-?([a-z])")
-_IN_ARN: Final = LazyPattern(r"arn:aws[a-z-]*:([a-z0-9-]+):([a-z]{2,4}(?:-[a-z]+)+-[0-9]):")
-_CLUSTER_RESOURCE: Final = LazyPattern(r"EKS|^AWS::(?:EC2|AutoScaling|ElasticLoadBalancing|Logs)")
+_ZONE: Final = re.compile(r"([a-z]{2,4}(?:-[a-z]+)+-[0-9])([a-z])")
+_LETTER: Final = re.compile(r"\$\{AWS::Region\}-?([a-z])")
+_IN_ARN: Final = re.compile(r"arn:aws[a-z-]*:([a-z0-9-]+):([a-z]{2,4}(?:-[a-z]+)+-[0-9]):")
+_CLUSTER_RESOURCE: Final = re.compile(r"EKS|^AWS::(?:EC2|AutoScaling|ElasticLoadBalancing|Logs)")
 _SAME_REGION_SERVICES: Final = frozenset({"acm", "elasticloadbalancing", "kms", "outposts"})
 """The cluster's resources can use these only in their own Region."""
-_OWN_REGION_PARAMETER: Final = LazyPattern(
+_OWN_REGION_PARAMETER: Final = re.compile(
     r"(?i)p?(?:aws|eks|cluster|stack|vpc|default|deploy(?:ment)?)*region(?:name)?"
 )
 """Unlike ``BackupRegion`` or ``EcrRegion``, these names mean the Region of the stack."""
-_REGION: Final = LazyPattern(r"[a-z]{2,4}(?:-[a-z]+)+-[0-9]")
+_REGION: Final = re.compile(r"[a-z]{2,4}(?:-[a-z]+)+-[0-9]")
 _LETTERS: Final = "abcdef"
 
 

@@ -18,6 +18,7 @@ from advisor.formats.exporting.history import History
 from advisor.formats.steps.calls import Call, call_function
 from advisor.formats.steps.step import Consent, Once, Prose, Step
 from advisor.model.design import Design
+from advisor.text import pluralize
 
 _SHORTER_RETENTION: Final = ("setting", "shorter log retention")
 
@@ -131,7 +132,7 @@ def update_log_retention(design: Design, history: History) -> Iterator[Step]:
     if history.track("setting", "log retention", [is_logging, days]) and is_logging and is_managed:
         parts: list[Call | Prose] = [set_log_retention(design)]
         if _track_shorter_retention(days, history):
-            period = "1 day" if days == 1 else f"{days} days"
+            period = f"{days} {pluralize('day', days or 0)}"
             warning = f"CloudWatch deletes the logs that are older than {period}:"
             parts.insert(0, Prose(warning, Consent.REVIEW))
         put = f"aws logs put-retention-policy --retention-in-days {days}"

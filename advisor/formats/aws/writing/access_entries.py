@@ -77,9 +77,11 @@ def get_policy_name(role: RoleAccess) -> str:
 
 def list_access_entries(design: Design) -> list[AccessEntry]:
     """Return one entry for each role, or none if the authentication mode has no entries."""
+    if not uses_access_entries(design):
+        return []
     policies: dict[str, list[AccessPolicy]] = {}
     groups: dict[str, list[str]] = {}
-    for role in design.identity.roles if uses_access_entries(design) else ():
+    for role in design.identity.roles:
         arn = format_policy_arn(design, get_policy_name(role))
         policies.setdefault(role.arn, []).append(AccessPolicy(arn, role.namespaces))
         groups.setdefault(role.arn, []).extend(role.list_groups(is_eks=True))

@@ -2,6 +2,8 @@
 
 Unset fields get the values from the defaults, webhooks and services of CAPA 2.13. Both v1beta1 and
 v1beta2 objects are supported.
+
+Start with ``cluster``.
 """
 
 from __future__ import annotations

@@ -114,7 +114,9 @@ def _read_worker_group(case: CapaImportContext, view: DocumentView) -> CapaWorke
         pool = _read_aws_machine_pool(case, view, get_object_spec(machines))
     else:
         pool = _read_machine_deployment(case, view, machines.get("spec", "template", "spec"))
-    own = {"kind", "desired", *(("min", "max") if pool.kind is PoolKind.MACHINE_DEPLOYMENT else ())}
+    own = {"kind", "desired"}
+    if pool.kind is PoolKind.MACHINE_DEPLOYMENT:
+        own |= {"min", "max"}
     told = {path: found for path, found in pool.fields.items() if path not in own}
     pool.fields |= assume_if_template_missing(reference, machines, told)
     pool.fields |= {
@@ -410,7 +412,9 @@ def _read_managed_machine_pool(
     )
     pool.fields |= read_managed_group_instances(case, spec)
     pool.fields["public_ip"] = _read_subnet_type(spec)
-    word = (100 if spot else 0) if capacity.word() else None
+    word = None
+    if capacity.word():
+        word = 100 if spot else 0
     pool.fields["spot_percent"] = case.resolve_value(capacity, word, 0, "On-Demand by default")
     labels = spec.get("labels")
     if kept := labels.text_entries():
@@ -432,5 +436,7 @@ def _read_taints(listed: DocumentView) -> Iterator[dict[str, Any]]:
     for each in listed.items():
         key, effect = each.get("key").word(), _EFFECTS.get(each.get("effect").word() or "")
         if key and effect:
-            value = each.get("value").word()
-            yield {"key": key, **({"value": value} if value else {}), "effect": effect.value}
+            if value := each.get("value").word():
+                yield {"key": key, "value": value, "effect": effect.value}
+            else:
+                yield {"key": key, "effect": effect.value}

@@ -2,6 +2,8 @@
 
 Resources are ordered by dependency: network and egress, IAM roles and keys, the log group, the
 cluster, add-ons that nodes need, node groups, and add-ons that need nodes.
+
+Start with ``stack``.
 """
 
 from __future__ import annotations

@@ -119,12 +119,10 @@ def _build_entry(entry: AccessEntry) -> Value:
         }
         for policy in entry.policies
     ]
-    properties = {
-        "ClusterName": ref(CLUSTER),
-        "PrincipalArn": entry.arn,
-        **({"KubernetesGroups": list(entry.groups)} if entry.groups else {}),
-        "AccessPolicies": policies,
-    }
+    properties: dict[str, Value] = {"ClusterName": ref(CLUSTER), "PrincipalArn": entry.arn}
+    if entry.groups:
+        properties["KubernetesGroups"] = list(entry.groups)
+    properties["AccessPolicies"] = policies
     return build_cfn_resource(
         ACCESS_ENTRY, properties, condition=f"Needs{get_entry_logical_id(entry.arn)}"
     )

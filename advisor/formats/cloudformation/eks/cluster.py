@@ -389,15 +389,13 @@ def _build_auto_mode_config(draft: ExportDraft) -> dict[str, Value]:
     if not uses_auto_mode(draft.design):
         return {}
     reason = "Auto Mode manages nodes, volumes and load balancers, for a per-instance fee."
-    role = {"NodeRoleArn": get_att(NODE_ROLE, "Arn")}
-    return {
-        "ComputeConfig": {
-            "Enabled": draft.with_comment(True, "autoscaling.engine", reason),
-            "NodePools": list_built_in_node_pools(draft),
-            **(role if has_built_in_node_pools(draft.design) else {}),
-        },
-        "StorageConfig": {"BlockStorage": {"Enabled": True}},
+    compute: dict[str, Value] = {
+        "Enabled": draft.with_comment(True, "autoscaling.engine", reason),
+        "NodePools": list_built_in_node_pools(draft),
     }
+    if has_built_in_node_pools(draft.design):
+        compute["NodeRoleArn"] = get_att(NODE_ROLE, "Arn")
+    return {"ComputeConfig": compute, "StorageConfig": {"BlockStorage": {"Enabled": True}}}
 
 
 def _build_upgrade_policy(draft: ExportDraft) -> dict[str, Value]:

@@ -73,17 +73,16 @@ def format_deployment(
 
 def list_delete_steps(design: Design) -> list[str]:
     """Return the commands that delete the cluster."""
-    unprotect = [
-        *map(Command, list_unprotect_commands(design)),
-        Command(set_termination_protection(design, enable=False).format()),
-    ]
-    key = "The stack retains its KMS key for Secrets. Schedule the key's deletion separately."
-    return [
-        *describe_disconnection(design),
-        *(unprotect if design.control_plane.deletion_protection else ()),
-        *list_stack_deletion_commands(to_stack_name(design.name), design.placement.region),
-        *([key] if creates_kms_key(design) else ()),
-    ]
+    steps: list[str] = list(describe_disconnection(design))
+    if design.control_plane.deletion_protection:
+        steps += map(Command, list_unprotect_commands(design))
+        steps.append(Command(set_termination_protection(design, enable=False).format()))
+    steps += list_stack_deletion_commands(to_stack_name(design.name), design.placement.region)
+    if creates_kms_key(design):
+        steps.append(
+            "The stack retains its KMS key for Secrets. Schedule the key's deletion separately."
+        )
+    return steps
 
 
 def _describe_counts_per_zone(design: Design) -> Iterator[str]:
@@ -122,6 +121,9 @@ def build_header(
     commands = allow_for_creator(draft.design, format_deployment(draft, template, inline=inline))
     if draft.design.control_plane.deletion_protection:
         commands.append(set_termination_protection(draft.design, enable=True).format())
+    preface = list(describe_template_bucket(draft.design.placement.region, inline=inline))
+    if not reasons:
+        preface.append("Explanatory comments are omitted to keep the template small.")
     own = TargetInstructions(
         title=build_title(draft, f"Cluster {draft.design.name}"),
         create=[
@@ -129,8 +131,7 @@ def build_header(
             *_describe_failed_deployment(draft.design),
         ],
         create_from_file=[
-            *describe_template_bucket(draft.design.placement.region, inline=inline),
-            *([] if reasons else ["Explanatory comments are omitted to keep the template small."]),
+            *preface,
             "Create the cluster with the AWS CLI:",
             *map(Command, (*commands, format_kubeconfig_command(draft.design))),
         ],

@@ -472,13 +472,10 @@ class NodeGroupBuilder:
         made["DependsOn"] = self._list_dependencies(share)
         batch = get_max_unavailable(pool, share)[0]
         if batch or uses_termination_handler(self.draft.design):
-            made["UpdatePolicy"] = {
-                "AutoScalingRollingUpdate": {
-                    **({"MaxBatchSize": batch} if batch else {}),
-                    "PauseTime": f"PT{NODE_JOIN_SECONDS}S",
-                    "SuspendProcesses": ["AZRebalance"],
-                }
-            }
+            update: dict[str, Value] = {"MaxBatchSize": batch} if batch else {}
+            update["PauseTime"] = f"PT{NODE_JOIN_SECONDS}S"
+            update["SuspendProcesses"] = ["AZRebalance"]
+            made["UpdatePolicy"] = {"AutoScalingRollingUpdate": update}
         return made
 
 
@@ -610,8 +607,9 @@ def _chain_fargate_profiles(
 def _build_fargate_selectors(
     draft: ExportDraft, pool: NodePool, *, with_dns: bool
 ) -> tuple[str, Value]:
-    selector = _build_selector(pool.name, get_allowed_node_labels(pool))
-    selectors = [selector, *([{"Namespace": "kube-system"}] if with_dns else [])]
+    selectors = [_build_selector(pool.name, get_allowed_node_labels(pool))]
+    if with_dns:
+        selectors.append({"Namespace": "kube-system"})
     reason = f"Pods in namespace {pool.name} run on Fargate."
     return get_fargate_profile_name(pool), draft.with_pool_comment(pool, "kind", selectors, reason)
 

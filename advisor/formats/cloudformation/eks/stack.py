@@ -59,13 +59,14 @@ def build_stack(draft: ExportDraft) -> CloudFormationTemplate:
     first = list_addons_before_nodes(draft)
     last = list_addons_after_nodes(draft)
     parameters, resources = _build_compute_and_addons(draft, net, first, last)
+    admin_entry = build_admin_access_entry() if uses_access_entries(draft.design) else {}
     template = CloudFormationTemplate(
         description=f"EKS cluster {draft.design.name}",
         parameters={**cluster.build_cluster_parameters(draft), **net.parameters, **parameters},
         conditions=build_access_conditions(draft.design),
         resources={
             **_add_log_key(draft, {**net.resources, **cluster.build_cluster_resources(draft, net)}),
-            **(build_admin_access_entry() if uses_access_entries(draft.design) else {}),
+            **admin_entry,
             **build_access_resources(draft),
             **resources,
             **build_interruption_queue(draft),

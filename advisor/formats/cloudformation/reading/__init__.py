@@ -1,4 +1,7 @@
-"""Import templates of EKS clusters, and of self-managed clusters that k8s-advisor exported."""
+"""Import templates of EKS clusters, and of self-managed clusters that k8s-advisor exported.
+
+Start with ``reader``.
+"""
 
 from __future__ import annotations
 

@@ -91,9 +91,10 @@ def _find_loop_or_macro(templates: TemplateSet) -> Place | None:
     """Return the location of the first loop or macro that may generate resources."""
     for number, document in enumerate(templates.documents):
         resources = document.get("Resources")
-        for name in resources if isinstance(resources, dict) else ():
-            if str(name).startswith("Fn::"):
-                return (number, "Resources", name)
+        if isinstance(resources, dict):
+            for name in resources:
+                if str(name).startswith("Fn::"):
+                    return (number, "Resources", name)
         if "Transform" in document:
             return (number, "Transform")
     return None

@@ -38,7 +38,9 @@ class NestedStacks:
         self._inner: dict[tuple[int, str], int] = {}
         """Index of each nested template, keyed by parent template index and logical ID."""
         self._around: dict[int, tuple[int, str]] = {}
-        for outer, name, tree in _find_nested_stacks(documents) if len(documents) > 1 else ():
+        if len(documents) <= 1:
+            return
+        for outer, name, tree in _find_nested_stacks(documents):
             inner = self._match_template(outer, tree)
             if inner is not None:
                 self._inner[outer, name] = inner
@@ -222,7 +224,9 @@ class ReferenceResolver(ABC):
         """Find the output that is exported as ``wanted``, allowing for unknown stack names."""
         for number, document in enumerate(self.documents):
             outputs = document.get("Outputs")
-            for name, output in (outputs if isinstance(outputs, dict) else {}).items():
+            if not isinstance(outputs, dict):
+                continue
+            for name, output in outputs.items():
                 at: Place = (number, "Outputs", name)
                 exported = get_nested(output, "Export", "Name")
                 text = render_with_placeholders(

@@ -85,7 +85,9 @@ class TemplateSet(AwsResources):
     def _list_section(self, section: str) -> Iterator[tuple[str, Tree, Place]]:
         for number, document in enumerate(self.documents):
             entries = document.get(section)
-            for name, entry in (entries if isinstance(entries, dict) else {}).items():
+            if not isinstance(entries, dict):
+                continue
+            for name, entry in entries.items():
                 if isinstance(entry, dict):
                     yield str(name), entry, (number, section, name)
 

@@ -3,6 +3,8 @@
 The checks are ported from eksctl 0.230.0 and updated from later release notes. They run in eksctl's
 order: decoding, the ``eksctl create cluster`` loader, validation, and then failures that eksctl or
 AWS detects during cluster creation.
+
+Start with ``validate_config``.
 """
 
 from __future__ import annotations

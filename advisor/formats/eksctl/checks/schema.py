@@ -270,7 +270,9 @@ class ClusterConfigDecoder:
             if item is None and kind == _PROVIDER:
                 item = {}  # its custom decoder also runs on null
             sound = self._decode_value(item, kind, (*path, i))
-            found.append(("" if kind == "string" else {}) if sound is _NOTHING else sound)
+            if sound is _NOTHING:
+                sound = "" if kind == "string" else {}
+            found.append(sound)
         return found
 
     def _decode_legacy_taints(self, value: Tree, path: Place) -> Any:
@@ -295,7 +297,9 @@ class ClusterConfigDecoder:
         found = {}
         for key, item in value.items():
             sound = self._decode_value(item, kind, (*path, key))
-            found[key] = ("" if kind == "string" else {}) if sound is _NOTHING else sound
+            if sound is _NOTHING:
+                sound = "" if kind == "string" else {}
+            found[key] = sound
         return found
 
     def _decode_object(self, value: Tree, kind: str, path: Place) -> Tree:

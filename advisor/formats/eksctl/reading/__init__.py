@@ -1,1 +1,4 @@
-"""Reads an eksctl config into a design, without importing the exporter."""
+"""Reads an eksctl config into a design, without importing the exporter.
+
+Start with ``cluster``.
+"""

@@ -240,7 +240,9 @@ def _read_instance_settings(pool: ImportedNodeGroup, view: DocumentView) -> None
         "eksctl disables IMDSv1 by default",
     )
     pods = view.get("disablePodIMDS")
-    hops = None if pods.flag() is None else (1 if pods.flag() else _POD_HOPS)
+    hops = None
+    if pods.flag() is not None:
+        hops = 1 if pods.flag() else _POD_HOPS
     pool.read("imds.hops", pods, hops, _POD_HOPS, "eksctl allows pods to reach IMDS by default")
     private = view.get("privateNetworking")
     flag = private.flag()
@@ -293,7 +295,9 @@ def _read_legacy_taint(key: str, text: str) -> dict[str, str] | None:
 
 
 def _build_taint(key: str, value: str, effect: str | None) -> dict[str, str]:
-    return {"key": key, **({"value": value} if value else {}), "effect": str(effect)}
+    if value:
+        return {"key": key, "value": value, "effect": str(effect)}
+    return {"key": key, "effect": str(effect)}
 
 
 def _read_rollout_settings(pool: ImportedNodeGroup, view: DocumentView) -> None:

@@ -1,1 +1,4 @@
-"""How a target describes its cluster to ``deployment``. It depends on no target."""
+"""How a target describes its cluster to ``deployment``. It depends on no target.
+
+Start with ``description``.
+"""

@@ -49,16 +49,21 @@ def list_placeholders(deployment: Deployment) -> tuple[Placeholder, ...]:
     return tuple(dict.fromkeys(_find_placeholders(deployment)))
 
 
+def _find_api_access_placeholders(design: Design) -> Iterator[Placeholder]:
+    for cidr in _list_example_cidrs(design):
+        advice = "The example CIDR would lock you out of the API. Set your office and CI CIDRs."
+        yield Placeholder("control_plane.endpoint.public_cidrs", cidr, advice)
+    if lacks_client_cidr(design):
+        advice = "Set the CIDR of your VPN clients or office, which the private API must admit."
+        yield Placeholder(get_api_client_field(design), "", advice)
+
+
 def _find_placeholders(deployment: Deployment) -> Iterator[Placeholder]:
     from advisor.decisions.patches.placeholders import EXAMPLE_HOSTED_ZONE, is_example_bucket
 
     design, installation = deployment.design, deployment.installation
-    for cidr in _list_example_cidrs(design) if deployment.restricts_api_access else ():
-        advice = "The example CIDR would lock you out of the API. Set your office and CI CIDRs."
-        yield Placeholder("control_plane.endpoint.public_cidrs", cidr, advice)
-    if deployment.restricts_api_access and lacks_client_cidr(design):
-        advice = "Set the CIDR of your VPN clients or office, which the private API must admit."
-        yield Placeholder(get_api_client_field(design), "", advice)
+    if deployment.restricts_api_access:
+        yield from _find_api_access_placeholders(design)
     # The name of the asset bucket follows from that of the state store.
     for bucket in (each for each in deployment.buckets if not each.holds_kops_assets):
         if is_example_bucket(bucket.name) or bucket.name.startswith(UNSET_PREFIX):

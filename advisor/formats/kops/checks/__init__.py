@@ -3,6 +3,8 @@
 The checks are ported from kops 1.36.2. They run in kops order: decoding, conversion to the internal
 API, ``kops create -f`` validation, and then the errors that ``kops update cluster`` raises while it
 applies defaults and builds its tasks.
+
+Start with ``validate_manifests``.
 """
 
 from __future__ import annotations

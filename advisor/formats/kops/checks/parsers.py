@@ -11,22 +11,21 @@ from itertools import pairwise
 from typing import Any, Final, NoReturn
 
 from advisor.model.values.labels import is_valid_label_key, is_valid_label_value
-from advisor.patterns import LazyPattern
 
 Network = IPv4Network | IPv6Network
 
 
 _MAX_DIGITS: Final = 19  # in a 64-bit integer
-_SEMVER: Final = LazyPattern(
+_SEMVER: Final = re.compile(
     r"(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)"
     r"(?:-[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?(?:\+[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?"
 )
-_IN_A_URL: Final = LazyPattern(r"/v1\.(\d+)\.")
-_CONTROL: Final = LazyPattern(r"[\x00-\x1f\x7f]")
-_BAD_ESCAPE: Final = LazyPattern(r"%(?![0-9A-Fa-f]{2})")
-_SCHEME: Final = LazyPattern(r"[A-Za-z][A-Za-z0-9+.-]*:")
-_HOST: Final = LazyPattern(r"(\[[^\]]*\]|[^ \"<>\\^`{|}:\[\]]*)(:[0-9]*)?")
-_QUANTITY: Final = LazyPattern(
+_IN_A_URL: Final = re.compile(r"/v1\.(\d+)\.")
+_CONTROL: Final = re.compile(r"[\x00-\x1f\x7f]")
+_BAD_ESCAPE: Final = re.compile(r"%(?![0-9A-Fa-f]{2})")
+_SCHEME: Final = re.compile(r"[A-Za-z][A-Za-z0-9+.-]*:")
+_HOST: Final = re.compile(r"(\[[^\]]*\]|[^ \"<>\\^`{|}:\[\]]*)(:[0-9]*)?")
+_QUANTITY: Final = re.compile(
     r"[+-]?(?:\d+\.?\d*|\.\d+)(?:[numkMGTPE]?|[KMGTPE]i|[eE][+-]?\d+)", re.ASCII
 )
 
@@ -211,7 +210,7 @@ def is_netip_prefix(text: str) -> bool:
     return parse_cidr(text) is not None and str(int(mask)) == mask
 
 
-_INDEXED_IPV6_CIDR: Final = LazyPattern(r"/(\d+)#([a-f0-9]+)")
+_INDEXED_IPV6_CIDR: Final = re.compile(r"/(\d+)#([a-f0-9]+)")
 
 
 def is_indexed_ipv6_cidr(text: str) -> bool:
@@ -263,7 +262,7 @@ def describe_invalid_store(key: str, text: str) -> str:
 
 
 _HASHES: Final = {"md5": 32, "sha1": 40, "sha256": 64}
-_HEXADECIMAL: Final = LazyPattern("[0-9a-fA-F]*")
+_HEXADECIMAL: Final = re.compile("[0-9a-fA-F]*")
 
 
 def is_file_hash(text: str) -> bool:
@@ -365,7 +364,7 @@ def is_karpenter_ami_reference(text: str) -> bool:
     return text.startswith("ssm:") or not slash or bool(owner and name)
 
 
-_PERCENT: Final = LazyPattern(r"([+-]?\d+)%")
+_PERCENT: Final = re.compile(r"([+-]?\d+)%")
 
 
 def resolve_int_or_percent(value: Any, of: int, *, up: bool) -> int | None:
@@ -379,7 +378,7 @@ def resolve_int_or_percent(value: Any, of: int, *, up: bool) -> int | None:
     return -(-share // 100) if up else share // 100
 
 
-ARCHITECTURE: Final = LazyPattern(r"(?<![a-z0-9])(amd64|x86_64|x86-64|arm64|aarch64)(?![a-z0-9])")
+ARCHITECTURE: Final = re.compile(r"(?<![a-z0-9])(amd64|x86_64|x86-64|arm64|aarch64)(?![a-z0-9])")
 """Matches the CPU architecture in an AMI name."""
 
 

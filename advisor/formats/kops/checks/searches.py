@@ -64,10 +64,16 @@ def find_unsupported_kubernetes_version(cluster: DecodedKopsCluster) -> Iterator
     assert own is not None
     refused = (own[0], own[1] + 1, own[2])
     if found < oldest or found[:2] > own[:2]:
+        if found < oldest:
+            verdict = "old"
+        elif found >= refused:
+            verdict = "refused"
+        else:
+            verdict = "new"
         yield (
             place,
             {
-                "is": "old" if found < oldest else "refused" if found >= refused else "new",
+                "is": verdict,
                 "minor": format_minor_version(found),
                 "version": _format_version(found),
                 "first": _format_version(refused),
@@ -140,7 +146,7 @@ def find_subnet_allocation_failure(cluster: DecodedKopsCluster) -> Iterator[Chec
     large = [each for each in mine if each.kind != "Utility"]
     small = [each for each in mine if each.kind == "Utility"]
     count = len(large) + bool(small)
-    extra = 0 if count <= 1 else 1 if count <= 2 else 2 if count <= 4 else 3
+    extra = next((bits for bits in (0, 1, 2) if count <= 2**bits), 3)  # added prefix bits
     deepest = extra + (_UTILITY_PREFIX_BITS if any(each in small for each in bare) else 0)
     place, said = bare[0].part.place, {"range": cluster.network_cidr, "parts": 2**extra}
     if whole.prefixlen + deepest > whole.max_prefixlen:
@@ -193,7 +199,9 @@ def find_kubelet_dns_mismatches(cluster: DecodedKopsCluster) -> Iterator[CheckMa
                 },
             )
     past = spec.text("kubeProxy", "proxyMode") == "ipvs" or spec.has("networking", "cilium")
-    for kubelet in ("kubelet", "masterKubelet") if on and past else ():
+    if not (on and past):
+        return
+    for kubelet in ("kubelet", "masterKubelet"):
         own = spec.text(kubelet, "clusterDNS")
         if own and own != (address if stated else local):
             yield (
@@ -284,7 +292,9 @@ def find_instance_type_architectures(cluster: DecodedKopsCluster) -> Iterator[Ch
     """Yield each instance type with its architecture and the architecture of the AMI."""
     for group in cluster.groups:
         image = ARCHITECTURE.search(group.spec.text("image").lower())
-        wanted = "" if not image else "arm64" if image[1] in ("arm64", "aarch64") else "x86_64"
+        wanted = ""
+        if image:
+            wanted = "arm64" if image[1] in ("arm64", "aarch64") else "x86_64"
         for name in dict.fromkeys((*group.types, *group.mixed_instance_types)):
             place = group.spec.location_of("machineType")
             if name not in group.types:

@@ -64,9 +64,10 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
     last_stages = list(roll_one_at_a_time(cluster, [name for name in paused if name not in erased]))
     if others and parse_major_minor(state.draft.kops) >= FIRST_WITH_RECONCILE:
         last_stages.append(cluster.prune())
-    apply = [
-        *state.set_up,
-        *([require_private_server(cluster)] if track_closing(design, history) else []),
+    apply = list(state.set_up)
+    if track_closing(design, history):
+        apply.append(require_private_server(cluster))
+    apply += [
         state.store_manifests,
         *store_missing_keys(state, history),
         *state.prepare_instances,

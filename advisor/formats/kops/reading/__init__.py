@@ -1,1 +1,4 @@
-"""Reads kops manifests into a design, without importing the exporter."""
+"""Reads kops manifests into a design, without importing the exporter.
+
+Start with ``cluster``.
+"""

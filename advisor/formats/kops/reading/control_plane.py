@@ -14,6 +14,7 @@ from advisor.formats.kops.reader import (
 )
 from advisor.formats.kops.reading.instances import read_instance_types, read_root_volume
 from advisor.plan.layout import assign_zones_round_robin, deduplicate
+from advisor.text import pluralize
 
 _MAX_NODES: Final = 9
 _UNIFORM_FIELDS: Final = ("machineType", "rootVolumeSize", "rootVolumeType", "rootVolumeEncryption")
@@ -75,10 +76,7 @@ def _read_node_count_and_zones(
         where = group.zones or get_imported_zones(case)
         nodes.append(assign_zones_round_robin(count, where))
     zones = [zone for turn in zip_longest(*nodes) for zone in turn if zone][:_MAX_NODES]
-    reason = (
-        f"from {len(groups)} instance {'group' if len(groups) == 1 else 'groups'} with role "
-        f"ControlPlane"
-    )
+    reason = f"from {len(groups)} instance {pluralize('group', len(groups))} with role ControlPlane"
     case.record.infer("control_plane.count", len(zones), groups[0].spec.get("role").place, reason)
     all_zones = get_imported_zones(case)
     if tuple(zones) != assign_zones_round_robin(len(zones), all_zones):
@@ -152,8 +150,7 @@ def _read_dedicated_api_servers(case: KopsImportContext) -> None:
         case.names[f"apiserver-{i + 1}"] = group.name
     if groups:
         reason = (
-            f"from {len(groups)} instance {'group' if len(groups) == 1 else 'groups'} with role "
-            f"APIServer"
+            f"from {len(groups)} instance {pluralize('group', len(groups))} with role APIServer"
         )
         place = groups[0].spec.get("role").place
         case.record.infer("control_plane.dedicated_apiservers", count, place, reason)

@@ -1,1 +1,4 @@
-"""Find the root modules of a repository, with their files and environments."""
+"""Find the root modules of a repository, with their files and environments.
+
+Start with ``root_modules``.
+"""

@@ -138,7 +138,9 @@ def read_modules(root: Path, access: FileAccess) -> Iterator[InputFile]:
         if access.is_file(root / MODULES_MANIFEST)
         else None
     )
-    waiting = [root, *(_installed_modules(manifest, root) if manifest else ())]
+    waiting = [root]
+    if manifest:
+        waiting += _installed_modules(manifest, root)
     seen: set[Path] = set()
     while waiting:
         folder = Path(os.path.normpath(waiting.pop(0)))

@@ -18,9 +18,9 @@ from advisor.formats.importing.terraform_detection import SUFFIXES
 from advisor.formats.input_files import Role
 from advisor.formats.terraform.resource_types import OTHER_GROUPS_VARIABLE
 from advisor.model.gaps import Gap, GapKind
-from advisor.patterns import LazyPattern
+from advisor.text import join_first
 
-_SCRIPT_NAME: Final = LazyPattern(
+_SCRIPT_NAME: Final = re.compile(
     r"\.(?:sh|bash|ps1|py|mk)$|^(?:Makefile|[Jj]ustfile|Jenkinsfile|README|\.envrc)"
     r"|^(?:\.gitlab-ci|buildspec|Taskfile|atlantis|azure-pipelines|bitbucket-pipelines).*\.ya?ml$"
 )
@@ -101,9 +101,7 @@ class ScriptVariables:
 
 
 def _describe_override(root: Path, script: Path, names: list[str]) -> Gap:
-    listed = ", ".join(f"var.{name}" for name in names[:_MAX_NAMES])
-    if len(names) > _MAX_NAMES:
-        listed += f" and {len(names) - _MAX_NAMES} more"
+    listed = join_first([f"var.{name}" for name in names], _MAX_NAMES)
     place = "" if root == Path() else f" of {root}"
     return Gap(
         GapKind.VARIABLE,

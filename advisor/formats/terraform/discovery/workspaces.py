@@ -10,18 +10,17 @@ from typing import TYPE_CHECKING, Final
 from advisor.errors import AdvisorError
 from advisor.formats.importing.terraform_detection import is_downloaded_file, is_json
 from advisor.formats.input_files import InputFile, Role
-from advisor.patterns import LazyPattern
 
 if TYPE_CHECKING:
     from advisor.formats.terraform.evaluation.module_definition import Argument
 
 _WORKSPACE: Final = re.compile(rb"\b(?:terraform|tofu)\.workspace\b")
 _WORKSPACE_TEXT: Final = r"(?:terraform|tofu)\.workspace"
-_ALIAS: Final = LazyPattern(r'(?:"\$\{)?(?:lower\()?(?:terraform|tofu)\.workspace\)?(?:\}")?')
-_WITHOUT_PREFIX: Final = LazyPattern(
+_ALIAS: Final = re.compile(r'(?:"\$\{)?(?:lower\()?(?:terraform|tofu)\.workspace\)?(?:\}")?')
+_WITHOUT_PREFIX: Final = re.compile(
     r'(?:trimprefix|replace)\(\s*(?:terraform|tofu)\.workspace\s*,\s*(.+?)(?:,\s*"")?\s*\)'
 )
-_NAME: Final = LazyPattern(r"[A-Za-z0-9][\w.-]{0,89}")
+_NAME: Final = re.compile(r"[A-Za-z0-9][\w.-]{0,89}")
 _MAP: Final = r"((?:local|var)\.[\w-]+)"
 
 
@@ -83,7 +82,8 @@ def list_workspaces(folder: Path, files: Sequence[InputFile]) -> list[str]:
             endings = _list_names(re.escape(f"local.{name}"), text, values, files)
             if endings and (prefix := _evaluate_text(match[1], files)):
                 names += [prefix + ending for ending in endings if ending != "default"]
-                names += ["default"] * ("default" in endings)
+                if "default" in endings:
+                    names.append("default")
     return [name for name in dict.fromkeys(names) if _NAME.fullmatch(name)]
 
 

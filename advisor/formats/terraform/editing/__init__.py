@@ -1,1 +1,4 @@
-"""The parts of writing a design change to Terraform files: which argument, how, and its effect."""
+"""The parts of writing a design change to Terraform files: which argument, how, and its effect.
+
+Start with ``patch``.
+"""

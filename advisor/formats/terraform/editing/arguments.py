@@ -163,7 +163,7 @@ class ArgumentFinder:
         group: TerraformResourceInstance,
         template: TerraformResourceInstance | None,
     ) -> Setting:
-        values = {**group.values, **(template.values if template else {})}
+        values = {**group.values, **template.values} if template else group.values
         family = self._get_new_value(f"{pool}.image_family")
         # Both architectures of a family read the same user data and have the same releases.
         keeps_family = family == paths.get_plain(self._design, f"{pool}.image_family")

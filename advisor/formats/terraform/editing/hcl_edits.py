@@ -286,7 +286,9 @@ class HclSource:
 def append_variable(file: str, data: bytes, name: str, value: Any) -> TextEdit:
     """Return the edit that sets a variable at the end of a variables file."""
     # The blank line separates the new line from those that are aligned with each other.
-    gap = "\n" if data.endswith(b"\n") else "\n\n" if data else ""
+    gap = ""
+    if data:
+        gap = "\n" if data.endswith(b"\n") else "\n\n"
     text = gap + "\n".join(_render_entries({name: value}, blocks=False)) + "\n"
     spot = SourceRange(file, data.count(b"\n") + len(gap) + 1, 1, len(data), len(data))
     return TextEdit(spot, text.replace("\n", "\r\n") if b"\r\n" in data else text)

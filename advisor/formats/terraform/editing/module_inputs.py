@@ -223,9 +223,10 @@ class KnownCall:
 def _find_mapping_key(mappings: Any, setting: Setting) -> str:
     """Return the key of the root device in ``block_device_mappings``, or a new key for it."""
     device: str = setting.companions[(*setting.keys[:2], "device_name")]
-    for key, each in mappings.items() if isinstance(mappings, dict) else ():
-        if isinstance(each, dict) and each.get("device_name") == device:
-            return str(key)
+    if isinstance(mappings, dict):
+        for key, each in mappings.items():
+            if isinstance(each, dict) and each.get("device_name") == device:
+                return str(key)
     return device.rpartition("/")[2]
 
 

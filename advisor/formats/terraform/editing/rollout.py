@@ -85,7 +85,7 @@ class RolloutPlanner:
         if is_first:  # EKS rejects the second group of that name, and the old one stays
             change.note, change.facts = _NAME_TAKEN, record_ignored_field(path, f"{_NAME_TAKEN}.")
         else:
-            change.note = _DELETED_FIRST + " and a new name" * is_named
+            change.note = f"{_DELETED_FIRST} and a new name" if is_named else _DELETED_FIRST
             change.facts = EditFacts(deleted_first=(pool.name,))
         if change.placement is None:
             return
@@ -98,7 +98,7 @@ class RolloutPlanner:
         change.placement.extend(more)
         change.unaided = change.note, change.facts
         change.note = _RENAMED if is_named else _CREATED_FIRST
-        change.facts = EditFacts(renamed_groups=(pool.name,) * is_named)
+        change.facts = EditFacts(renamed_groups=(pool.name,) if is_named else ())
 
     def _note_os_change(
         self, path: str, change: PlannedChange, address: str, pool: NodePool

@@ -264,7 +264,7 @@ def _add_pins(
             group, pins=pins, custom_ami=not pins, amazon_linux_2=is_al2, has_default_ami=False
         )
     looked_up = _find_lookup_pins(config, release) if release else ()
-    pins = (*([version] if version else ()), *looked_up)
+    pins = (version, *looked_up) if version else looked_up
     return replace(group, pins=pins, release=None if looked_up else release)
 
 

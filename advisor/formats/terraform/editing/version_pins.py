@@ -59,13 +59,10 @@ class Configuration:
             else self.instances[address].values
         )
         for key in place[1:]:
-            value = (
-                value[key]
-                if isinstance(key, int)
-                else value.get(key)
-                if isinstance(value, dict)
-                else None
-            )
+            if isinstance(key, int):
+                value = value[key]
+            else:
+                value = value.get(key) if isinstance(value, dict) else None
         return value
 
     def find_pin(self, *place: str | int) -> Pin | None:

@@ -1,1 +1,4 @@
-"""Evaluate the variables, expressions and modules of a configuration, as Terraform does."""
+"""Evaluate the variables, expressions and modules of a configuration, as Terraform does.
+
+Start with ``module_instance``. ``expressions`` evaluates one expression.
+"""

@@ -197,9 +197,10 @@ def _apply_splat(value: HclValue, splat: syntax.Splat, scope: HclScope) -> HclVa
     is_list = value.type is not None and value.type.kind in ("list", "set")
     if value.value is None and is_list:
         raise EvaluationError("a null list cannot be splatted")
-    elements = (
-        value.value if isinstance(value.value, list) else [] if value.value is None else [value]
-    )
+    if isinstance(value.value, list):
+        elements = value.value
+    else:
+        elements = [] if value.value is None else [value]
     scope.budget.spend(len(elements))
     found = HclValue([_apply_steps(each, splat.steps, scope) for each in elements], value.spot)
     return convert(found, collection_of("list")) if is_list else found

@@ -301,7 +301,9 @@ class CallInstance:
     def __init__(self, caller: ModuleInstance, block: Block, key: InstanceKey) -> None:
         self.caller, self.block, self.key = caller, block, key
         self.address = caller.format_address(block, key)
-        self.chain: tuple[CallInstance, ...] = (*(caller.call.chain if caller.call else ()), self)
+        self.chain: tuple[CallInstance, ...] = (
+            (*caller.call.chain, self) if caller.call else (self,)
+        )
         """The calls that lead from the root module to this one."""
         self._scope = caller.scope.with_names(key.names)
         self.source, self.version = (self._read_text(name) for name in ("source", "version"))

@@ -1,6 +1,8 @@
 """The Terraform functions that can be evaluated statically.
 
 Functions that depend on the time, on randomness or on a provider give an unknown value.
+
+Start with ``call_function``.
 """
 
 from __future__ import annotations

@@ -21,10 +21,9 @@ from advisor.formats.terraform.hcl.values import (
     require_size,
     unknown_from,
 )
-from advisor.patterns import LazyPattern
 
-_ESCAPED_BY_GO: Final = LazyPattern("[<>&\u2028\u2029]")
-_PLAIN_TEXT: Final = LazyPattern(r"[ -~]*")
+_ESCAPED_BY_GO: Final = re.compile("[<>&\u2028\u2029]")
+_PLAIN_TEXT: Final = re.compile(r"[ -~]*")
 _YAML_WIDTH: Final = 60
 """Terraform folds long strings at spaces, which is not reproduced."""
 _YAML_KEYWORDS: Final = {
@@ -36,8 +35,8 @@ _YAML_KEYWORDS: Final = {
         ["n", "N", "no", "No", "NO", "off", "Off", "OFF", "false", "False", "FALSE"], False
     ),
 }
-_YAML_DECIMAL: Final = LazyPattern(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?")
-_YAML_OTHER_SCALAR: Final = LazyPattern(
+_YAML_DECIMAL: Final = re.compile(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?")
+_YAML_OTHER_SCALAR: Final = re.compile(
     r"[-+]?(?:0[xob]\w+|[0-9_]*\.?[0-9_]+\.?(?:[eE][-+]?[0-9]+)?|\.(?i:inf|nan))|\d{4}-\d\d?-\d.*"
 )
 """Other numbers and timestamps, which YAML libraries read differently."""

@@ -34,7 +34,8 @@ def _range(*limits: Number) -> list[Number]:
     if len(limits) > 3:
         raise EvaluationError("range has too many arguments")
     start, end = limits[:2] if len(limits) > 1 else (0, limits[0])
-    step = limits[2] if len(limits) > 2 else -1 if end < start else 1
+    default_step = -1 if end < start else 1
+    step = limits[2] if len(limits) > 2 else default_step
     if not step or (end - start) * step < 0:
         raise EvaluationError("range never reaches its end")
     found: list[Number] = []

@@ -43,7 +43,9 @@ class Function:
         extra = len(arguments) - len(self.parameters)
         if extra < 0 or (extra and self.rest is None):
             raise EvaluationError(f"{name} has the wrong number of arguments")
-        parameters = [*self.parameters, *([self.rest] * extra if self.rest else ())]
+        parameters = list(self.parameters)
+        if self.rest:
+            parameters += [self.rest] * extra
         converted = [each(argument) for each, argument in zip(parameters, arguments, strict=True)]
         spot = arguments[0].spot if arguments else None
         try:

@@ -1,1 +1,4 @@
-"""The HCL language: syntax, types and values, and a writer."""
+"""The HCL language: syntax, types and values, and a writer.
+
+Start with ``syntax``, and then ``values``.
+"""

@@ -309,7 +309,10 @@ def _build_template(node: Node, spot: SourceRange) -> Expression:
             stop += len(mark.text or b"") - len((mark.text or b"").lstrip())
         text = source[start:stop].decode("utf-8", errors="replace")
         text = text.replace("$${", "${").replace("%%{", "%{")
-        pieces += _LINE.findall(text) if is_heredoc else [_unescape(text)] if text else []
+        if is_heredoc:
+            pieces += _LINE.findall(text)
+        elif text:
+            pieces.append(_unescape(text))
         if mark is not None:
             pieces.append(mark)
             start = mark.end_byte - offset

@@ -170,13 +170,10 @@ def _render_block_body(body: Mapping[str, Any], depth: int) -> Iterator[_Line]:
         if value is None:
             continue
         for each in value if isinstance(value, list) and _are_all_blocks(value) else [value]:
-            kind = (
-                "block"
-                if isinstance(each, NestedBlock)
-                else key
-                if key in _META_ARGUMENTS
-                else "argument"
-            )
+            if isinstance(each, NestedBlock):
+                kind = "block"
+            else:
+                kind = key if key in _META_ARGUMENTS else "argument"
             if before and (before, kind) != ("argument", "argument"):
                 yield _Line("")
             yield from _render_argument_or_block(key, each, why, depth)
@@ -199,13 +196,12 @@ def _render_argument_or_block(key: str, value: Any, why: str, depth: int) -> Ite
         yield _Line(f"{indent}}}")
         return
     first, *rest = _render_expression(value, depth)
-    name = (
-        (key if key.startswith('"') else f"({key})")
-        if isinstance(key, HclExpression)
-        else key
-        if _NAME.fullmatch(key) and key != "for"  # a leading for would start a for expression
-        else quote_string(key)
-    )
+    if isinstance(key, HclExpression):
+        name = key if key.startswith('"') else f"({key})"
+    elif _NAME.fullmatch(key) and key != "for":  # a leading for would start a for expression
+        name = key
+    else:
+        name = quote_string(key)
     short = (
         not rest
         and len(indent) + len(name) + len(first.lead) + len(collapse_to_one_line(why)) < _WIDTH - 6

@@ -75,11 +75,15 @@ class _ComputeModule:
         minimum = 1 if self._prefix else eks.since(21, 1, 0)
         uses_latest = group.get("use_latest_ami_release_version") or eks.since(21, True, False)
         release = group.get("ami_release_version")
-        standard_ami = {
-            "release_version": release and choose(uses_latest, None, release),
-            "ami_type": group.get("ami_type") or eks.since(21, _DEFAULT_AMI_TYPE),
-            "version": version or eks.get("kubernetes_version"),
-        }
+        ami_arguments: dict[str, Any] = {}
+        if ami is None:
+            ami_arguments = {
+                "release_version": release and choose(uses_latest, None, release),
+                "ami_type": group.get("ami_type") or eks.since(21, _DEFAULT_AMI_TYPE),
+                "version": version or eks.get("kubernetes_version"),
+            }
+        elif not ami.known:
+            ami_arguments = {"ami_type": ami}
         use_prefix = group.get("use_name_prefix")
         name_argument, name = "node_group_name_prefix", f"{self._name}-"
         # An unknown name has the key as a stand-in, which is not what EKS receives.
@@ -93,7 +97,7 @@ class _ComputeModule:
                 own_role, self._refer_to(_ROLE, "arn"), group.get("iam_role_arn")
             ),
             **group.pick("capacity_type", "instance_types", "labels", "node_repair_config"),
-            **(standard_ami if ami is None else {} if ami.known else {"ami_type": ami}),
+            **ami_arguments,
             "disk_size": group.get("disk_size") and choose(custom, None, group.get("disk_size")),
             "remote_access": group.get_filled("remote_access"),
             "update_config": group.get("update_config")
@@ -193,7 +197,10 @@ class _ComputeModule:
         value = to_hcl_value(kind)
         text = to_text(value).upper()
         family = next((path for start, path in _SSM_PATHS.items() if text.startswith(start)), "")
-        architecture = "arm64" if "ARM_64" in text else "x86_64" if "X86_64" in text else ""
+        if "ARM_64" in text:
+            architecture = "arm64"
+        else:
+            architecture = "x86_64" if "X86_64" in text else ""
         path = f"${{ssm}}/aws/service/{family}/{architecture}"
         return unknown_from([unknown("an AMI lookup"), value], value.spot, partial=path)
 

@@ -137,12 +137,13 @@ class _VpcCall:
         for i, cidr in enumerate(blocks):
             zone = listed[i % len(listed)] if listed else unknown_from([zones])
             zonal_tags = Settings(given.get(f"{kind}_subnet_tags_per_az")).get(to_text(zone))
-            subnet = self._in_vpc | {
+            subnet: dict[str, Any] = self._in_vpc | {
                 "availability_zone": zone,
                 "cidr_block": cidr,
                 "tags": merge_maps(given.get("tags"), zonal_tags, given.get(f"{kind}_subnet_tags")),
-                **(given.pick("map_public_ip_on_launch") if kind == "public" else {}),
             }
+            if kind == "public":
+                subnet |= given.pick("map_public_ip_on_launch")
             yield ModuleResource(f"aws_subnet.{kind}[{i}]", subnet)
             association = {
                 "subnet_id": self._call.refer_to(f"aws_subnet.{kind}[{i}]"),

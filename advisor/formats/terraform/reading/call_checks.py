@@ -12,6 +12,7 @@ from advisor.formats.terraform.evaluation.module_instance import CallInstance
 from advisor.formats.terraform.hcl.values import SourceRange
 from advisor.model.text import printable
 from advisor.rules import Severity
+from advisor.text import pluralize
 
 _MIN_SIMILARITY: Final = 0.5
 """Low enough to match ``name`` with ``cluster_name``."""
@@ -29,7 +30,7 @@ def report_invalid_call(call: CallInstance) -> tuple[Diagnostic, SourceRange] | 
         names = ", ".join(f"{name} (line {spot.line})" for name, spot in spots.items())
         problems.append(f"sets {names}, which its module does not declare")
     if errors.missing:
-        noun = "arguments" if len(errors.missing) > 1 else "argument"
+        noun = pluralize("argument", len(errors.missing))
         problems.append(f"lacks the required {noun} {', '.join(errors.missing)}")
     # The download may be older than the version that the call asks for.
     is_download = is_downloaded_file(f"{call.module.folder}/")

@@ -11,6 +11,7 @@ from advisor.formats.import_result import Diagnostic
 from advisor.formats.importer import import_from_design_tree
 from advisor.formats.terraform.reading.reader import read_resources
 from advisor.rules import Severity
+from advisor.text import format_whole_dollars, subtract_rounded
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
@@ -26,7 +27,8 @@ def report_cost_change(after: Tree, before: Tree, catalog: Catalog) -> Diagnosti
         for each in (was.model_copy(update={"workload": becomes.workload}), becomes)
     )
     now, then = old.total, new.total
-    if abs(then - now) < 1 or not old.omits_same_gaps(new):
+    change = subtract_rounded(then, now)
+    if abs(then - now) < 1 or not change or not old.omits_same_gaps(new):
         return None
     partial = old.is_lower_bound or new.is_lower_bound
     caveat = " Both totals omit some costs, so they are lower bounds." if partial else ""
@@ -35,8 +37,8 @@ def report_cost_change(after: Tree, before: Tree, catalog: Catalog) -> Diagnosti
         "TF-009",
         Severity.ADVICE,
         (0,),
-        f"Applying this plan {verb} the cost by about ${abs(then - now):,.0f}/month, from "
-        f"${now:,.0f} to ${then:,.0f} at list prices.{caveat}",
+        f"Applying this plan {verb} the cost by about {format_whole_dollars(abs(change))}/month, "
+        f"from {format_whole_dollars(now)} to {format_whole_dollars(then)} at list prices.{caveat}",
         "Review the cost breakdown: k8s-advisor cost plan.json",
         title="Plan changes the monthly cost",
     )

@@ -12,13 +12,14 @@ from advisor.formats.terraform.evaluation.disabled_clusters import (
 )
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.shell import quote_shell_word
+from advisor.text import pluralize
 
 
 def describe_disabled_cluster(cluster: DisabledCluster, *, is_unit: bool) -> Gap:
     """Return the gap for a cluster that is off. ``is_unit`` says that Terragrunt runs it."""
     switches = cluster.switches
     causes = [_name_switch(switch) for switch in switches] or [f"its {cluster.argument}"]
-    verb = "turn" if len(causes) > 1 else "turns"
+    verb = pluralize("turns", len(causes), "turn")
     steps = [_describe_step(*setting, is_unit=is_unit) for setting in switches.items()]
     return Gap(
         GapKind.DISABLED,

@@ -238,6 +238,12 @@ def _list_checked_instances(tree: Tree) -> dict[str, TerraformResourceInstance]:
     return prior if find_cluster_addresses(prior.values()) else planned
 
 
+def _classify_input(tree: Tree) -> str:
+    if "files" in tree:
+        return "files"
+    return "plan" if "planned_values" in tree else "state"
+
+
 def _build_cluster_document(
     tree: Tree,
     name: str,
@@ -258,7 +264,9 @@ def _build_cluster_document(
     is_partial = is_partial_plan(tree)
     region = _infer_region(tree, kept, address)
     stated_region = instances[address].values.get("region")
-    uncertain = [*_list_unknown_counts(kept, tree), *(_list_unplanned(tree) if is_partial else ())]
+    uncertain = list(_list_unknown_counts(kept, tree))
+    if is_partial:
+        uncertain += _list_unplanned(tree)
     uncertain += _list_external_oidc_providers(kept)
     # Without a provider block, the Region comes from the environment and only AZ names are assumed.
     if not region and isinstance(stated_region, UnknownArgument) and stated_region.has_variable:
@@ -272,7 +280,7 @@ def _build_cluster_document(
         and instance.kind in BILLABLE_TYPES
         and instance.address not in resources
     )
-    kind = "files" if "files" in tree else "plan" if "planned_values" in tree else "state"
+    kind = _classify_input(tree)
     incomplete = _list_incomplete_types(tree, instances, address, uncertain)
     # Without the provider's Region, the value of aws_partition is assumed.
     knows_partition = kind != "files" or isinstance(stated_region, str)

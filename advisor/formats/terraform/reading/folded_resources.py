@@ -193,10 +193,12 @@ def _fold_dependencies(
         targets = {*each.depends_on, *(f"{module}{name}" for name in planned)}
         if each.kind == "aws_cloudwatch_log_group":  # its name can come from the cluster
             targets.update(references.find_referenced_resources(each.address, "name"))
+        if not targets:
+            continue
         modules = tuple(f"{name}{end}" for name in targets for end in ".[")
         found = [
             other.address
-            for other in (ordered if targets else ())
+            for other in ordered
             if not targets.isdisjoint((other.address, strip_instance_key(other.address)))
             or other.address.startswith(modules)
         ]

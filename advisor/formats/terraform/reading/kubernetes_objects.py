@@ -136,8 +136,10 @@ def read_helm_release(instance: TerraformResourceInstance, position: Position) -
             value = entry.get("value") if argument in _SET_ARGUMENTS else UNKNOWN
             if isinstance(value, str):
                 value = value.replace("\\,", ",")
-            is_named = key and not is_unknown(key)
-            layers.append({key: UNKNOWN if value is None else value} if is_named else UNKNOWN)
+            if key and not is_unknown(key):
+                layers.append({key: UNKNOWN if value is None else value})
+            else:
+                layers.append(UNKNOWN)
     namespace = values.get("namespace") or "default"
     fields = (values.get("chart"), values.get("version"), namespace, values.get("repository"))
     return build_release(position, fields, layers, values.get("name"))

@@ -12,6 +12,7 @@ from typing import Any, Final
 from advisor.formats.import_result import Diagnostic, Place
 from advisor.formats.terraform.references import Tree, strip_instance_key
 from advisor.rules import Severity
+from advisor.text import join_first, join_words, pluralize
 
 _CLUSTER: Final = "aws_eks_cluster"
 _GROUP: Final = "aws_eks_node_group"
@@ -157,7 +158,9 @@ def _list_cluster_subnets(tree: Tree, kept: set[str]) -> list[str]:
 
 
 def _format_replace_paths(paths: Any) -> Iterator[str]:
-    for path in paths if isinstance(paths, list) else ():
+    if not isinstance(paths, list):
+        return
+    for path in paths:
         yield ".".join(str(part) for part in path if isinstance(part, str))
 
 
@@ -184,10 +187,7 @@ def _describe_replacement_cause(change: PlannedResourceChange) -> str:
     causes = [each for each in change.because if each.rpartition(".")[0] not in change.because]
     if not causes:
         return ""
-    *others, last = causes
-    if others:
-        return f", because {', '.join(others)} and {last} change"
-    return f", because {last} changes"
+    return f", because {join_words(causes)} {pluralize('changes', len(causes), 'change')}"
 
 
 def _report_subnet_deletion(change: PlannedResourceChange) -> Diagnostic:
@@ -274,8 +274,7 @@ def _report_node_group_deletion(alike: Sequence[PlannedResourceChange]) -> Diagn
 
 
 def _format_addresses(changes: Sequence[PlannedResourceChange]) -> str:
-    more = f" and {len(changes) - 5} more" if len(changes) > 5 else ""
-    return ", ".join(each.address for each in changes[:5]) + more
+    return join_first([each.address for each in changes], 5)
 
 
 def _parse_minor_version(version: Any) -> int | None:

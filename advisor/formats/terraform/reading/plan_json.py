@@ -102,11 +102,12 @@ def _find_invalid_part(value: Any, structure: Any) -> str | None:
     parts: list[tuple[str, Any, Any]] = []
     if isinstance(structure, list):
         parts = [(f"[{i}]", each, structure[0]) for i, each in enumerate(value)]
-    for key, inner in structure.items() if isinstance(structure, dict) else ():
-        if key == "*":
-            parts += [(f".{name}", each, inner) for name, each in value.items()]
-        elif key.startswith("!") or value.get(key) is not None:
-            parts.append((f".{key.lstrip('!')}", value.get(key.lstrip("!")), inner))
+    if isinstance(structure, dict):
+        for key, inner in structure.items():
+            if key == "*":
+                parts += [(f".{name}", each, inner) for name, each in value.items()]
+            elif key.startswith("!") or value.get(key) is not None:
+                parts.append((f".{key.lstrip('!')}", value.get(key.lstrip("!")), inner))
     for step, each, inner in parts:
         if (path := _find_invalid_part(each, inner)) is not None:
             return step + path
@@ -238,7 +239,9 @@ def _walk_module_resources(values: Tree | None) -> Iterator[Tree]:
 
 def _list_raw_state_instances(resources: Any) -> Iterator[TerraformResourceInstance]:
     """Yield the resource instances of a raw ``terraform.tfstate`` file."""
-    for each in resources if isinstance(resources, list) else ():
+    if not isinstance(resources, list):
+        return
+    for each in resources:
         module = f"{each['module']}." if each.get("module") else ""
         data = "data." if each.get("mode") == "data" else ""
         base = f"{module}{data}{each.get('type')}.{each.get('name')}"
@@ -255,7 +258,9 @@ def _list_raw_state_instances(resources: Any) -> Iterator[TerraformResourceInsta
 
 def _list_steps(path: Any) -> Iterator[Any]:
     """Yield the attribute names, keys and indexes of a path in ``sensitive_attributes``."""
-    for step in path if isinstance(path, list) else ():
+    if not isinstance(path, list):
+        return
+    for step in path:
         key = step.get("value") if isinstance(step, dict) else None
         yield key.get("value") if isinstance(key, dict) else key
 

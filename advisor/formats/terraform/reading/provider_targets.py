@@ -53,7 +53,9 @@ def find_provider_target(provider: HclValue) -> ProviderTarget:
 def _iter_settings(block: HclValue) -> Iterator[tuple[str, HclValue]]:
     """Yield the arguments of a block and of its ``kubernetes`` and ``exec`` sections."""
     section = next(iter(block.items()), block)
-    for name, value in section.value.items() if isinstance(section.value, dict) else ():
+    if not isinstance(section.value, dict):
+        return
+    for name, value in section.value.items():
         if name in ("kubernetes", "exec"):
             yield from _iter_settings(value)
         else:

@@ -67,7 +67,9 @@ def _report_unknown_labels(record: DesignRecorder, document: Tree) -> None:
     """Report the node labels that are missing from the design because their value is unknown."""
     for address, resource in document["Resources"].items():
         labels = resource["Properties"].get("Labels")
-        for key, value in labels.items() if isinstance(labels, dict) else ():
+        if not isinstance(labels, dict):
+            continue
+        for key, value in labels.items():
             if value is None or isinstance(value, UnknownValue):
                 record.record_unsupported(
                     (0, address, "labels", key), None, "its value is sensitive or unknown"

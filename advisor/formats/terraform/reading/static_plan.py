@@ -322,7 +322,9 @@ class _StaticPlan:
         """Record what the last resource waits for, including through the calls around it."""
         resource = self.resources[-1]
         resource["depends_on"] = [_get_module_prefix(resource["address"]) + name for name in own]
-        for each in call.chain if call else ():
+        if not call:
+            return
+        for each in call.chain:
             prefix = each.caller.prefix
             resource["depends_on"] += [prefix + name for name in _list_dependencies(each.block)]
 
@@ -346,7 +348,7 @@ class _StaticPlan:
 
     def _add_positions(self, address: str, value: HclValue, call: CallInstance | None) -> None:
         """Record positions. Those in downloaded modules are replaced by that of the call."""
-        calls = (each.block.spot for each in reversed(call.chain if call else ()))
+        calls = [each.block.spot for each in reversed(call.chain)] if call else []
         outside = next((each for each in calls if not _is_downloaded(each)), None)
         for place, spot in _list_positions(value, (address,)):
             self.lines[place] = outside if outside and _is_downloaded(spot) else spot

@@ -44,6 +44,7 @@ from advisor.formats.terraform.resource_types import (
     ResourceTypeMapping,
     to_terraform_argument,
 )
+from advisor.text import capitalize_first
 
 _NOT_YET: Final = "known after apply"
 _SECRET: Final = "sensitive values are not read"
@@ -311,12 +312,12 @@ class ResourceConverter:
                 items = list(map(self._mark_cluster_security_group, items))
             return items or None
         inner = unknown if isinstance(unknown, list) else []
-        blocks = [
-            self._convert_block(of, kind, each, inner[i] if i < len(inner) else None, at)
-            if isinstance(each, dict)
-            else each
-            for i, each in enumerate(values)
-        ]
+        blocks = []
+        for i, each in enumerate(values):
+            if isinstance(each, dict):
+                unknown_parts = inner[i] if i < len(inner) else None
+                each = self._convert_block(of, kind, each, unknown_parts, at)
+            blocks.append(each)
         return blocks if at[-1] in _LISTS or len(blocks) > 1 else blocks[0]
 
     def _mark_cluster_security_group(self, group: Any) -> Any:
@@ -403,8 +404,10 @@ class ResourceConverter:
 
     def _convert_inline_routes(self, table: TerraformResourceInstance, routes: Any) -> Tree:
         """Convert a route table's inline routes to separate route resources."""
+        if not routes:
+            return {}
         found: Tree = {}
-        listed = routes if isinstance(routes, list) else [routes] if routes else []
+        listed = routes if isinstance(routes, list) else [routes]
         for number, route in enumerate(listed):
             stated = route if isinstance(route, dict) else {"CidrBlock": route}
             properties = {_OF_ROUTES.get(key, key): value for key, value in stated.items()}
@@ -435,7 +438,7 @@ def _convert_zone(subnet: TerraformResourceInstance, name: Any) -> Any:
 
 
 def _to_pascal_case(name: str) -> str:
-    return "".join(part[:1].upper() + part[1:] for part in name.split("_"))
+    return "".join(capitalize_first(part) for part in name.split("_"))
 
 
 def _redact(value: Any, marks: Any) -> Any:
@@ -514,24 +517,23 @@ def _list_balancer_attributes(instance: TerraformResourceInstance) -> list[Tree]
 def _convert_security_group(instance: TerraformResourceInstance) -> Tree:
     """Convert what a security group tells about the cluster: its tags, VPC and open ports."""
     tags, vpc, rules = map(instance.values.get, ("tags", "vpc_id", "ingress"))
-    properties = {
+    properties: Tree = {
         "Tags": dict.fromkeys((key for key in tags if tags[key] is not None), "")
         if isinstance(tags, dict)
         else {},
-        **({"VpcId": vpc} if isinstance(vpc, str) and vpc else {}),
-        **({"SecurityGroupIngress": _convert_ports(rules)} if rules else {}),
     }
+    if isinstance(vpc, str) and vpc:
+        properties["VpcId"] = vpc
+    if rules:
+        properties["SecurityGroupIngress"] = _convert_ports(rules)
     return {instance.address: {"Type": "AWS::EC2::SecurityGroup", "Properties": properties}}
 
 
 def _convert_ports(rules: Any) -> list[Tree]:
     """Convert ``ingress`` blocks. An unknown block or list has no protocol."""
     names = {"protocol": "IpProtocol", "from_port": "FromPort", "to_port": "ToPort"}
-    blocks = (
-        (rule if isinstance(rule, dict) else {} for rule in rules)
-        if isinstance(rules, list)
-        else [{}]
-    )
+    listed = rules if isinstance(rules, list) else [{}]
+    blocks = (rule if isinstance(rule, dict) else {} for rule in listed)
     return [
         {name: block[key] for key, name in names.items() if isinstance(block.get(key), str | int)}
         | _convert_sources(block)

@@ -235,7 +235,7 @@ class Config:
         """``reader`` is the configuration that calls ``read_terragrunt_config`` for this one."""
         self.context, self.folder = context, posixpath.dirname(path)
         self.original_folder: str = reader.original_folder if reader else self.folder
-        self._readers: tuple[str, ...] = (*(reader._readers if reader else ()), path)
+        self._readers: tuple[str, ...] = (*reader._readers, path) if reader else (path,)
         self._others: dict[str, HclValue] = {}
         self.own = ConfigFile(self, path, source)
         self.includes: dict[str, Include] = {}

@@ -288,12 +288,13 @@ class UnitGraph:
         main = self._build(self._project.unit_file, self.main, "", overrides)
         # What the other units need beyond this, such as a database, says nothing about the cluster.
         self._follows_dependencies = False
-        for path in self._project.list_nearby_units() if self.main.creates_cluster else ():
-            try:
-                self._load(path)
-            except CycleError as error:  # Terragrunt can still apply the cluster's own unit
-                folder = self._project.format_path(posixpath.dirname(path))
-                self._project.add_gap(describe_unreadable(folder, error))
+        if self.main.creates_cluster:
+            for path in self._project.list_nearby_units():
+                try:
+                    self._load(path)
+                except CycleError as error:  # Terragrunt can still apply the cluster's own unit
+                    folder = self._project.format_path(posixpath.dirname(path))
+                    self._project.add_gap(describe_unreadable(folder, error))
         others = (entry[1] for entry in self._modules.values() if not isinstance(entry, HclValue))
         return [main, *(module for module in others if module is not main)]
 

@@ -30,11 +30,12 @@ def build_tag_locals(account: Account) -> TopLevelBlock:
     """Build ``local.tags``, in which the variable ``tags`` adds to the design's tags."""
     # IAM rejects two keys that differ only in case.
     is_taken = CLUSTER_TAG.lower() in map(str.lower, account.tags)
-    parts = [
-        *([] if is_taken else [f"{{ {CLUSTER_TAG} = var.{NAME_VARIABLE} }}"]),
-        *(["local.design_tags"] if account.tags else []),
-        "var.tags",
-    ]
+    parts = []
+    if not is_taken:
+        parts.append(f"{{ {CLUSTER_TAG} = var.{NAME_VARIABLE} }}")
+    if account.tags:
+        parts.append("local.design_tags")
+    parts.append("var.tags")
     body = {
         "design_tags": account.tags or None,
         "tags": HclExpression(f"merge({', '.join(parts)})"),

@@ -81,10 +81,9 @@ class TerraformAddonBuilder:
         if identity is not None:
             yield from build_controller_role(self.draft, identity)
         credentials = self._build_iam_arguments(addon)
-        waits = [
-            *after,
-            *(controller_policy_addresses(identity) if identity and credentials else []),
-        ]
+        waits = list(after)
+        if identity and credentials:
+            waits += controller_policy_addresses(identity)
         design, values = self.draft.design, addon.values or {}
         if addon.name == "vpc-cni":
             values = add_eni_configs(values, design, partial(refer_to_pod_subnet, design))

@@ -14,7 +14,9 @@ def extract_backend(source: bytes) -> bytes | None:
     source = source.removeprefix(b"\xef\xbb\xbf").replace(b"\r\n", b"\n")
     bodies = (node for node in parse_source(source).named_children if node.type == "body")
     for settings in (block for body in bodies for block in list_blocks(body, "")):
-        for block in list_blocks(settings.body, "") if settings.kind == "terraform" else ():
+        if settings.kind != "terraform":
+            continue
+        for block in list_blocks(settings.body, ""):
             if block.kind in ("backend", "cloud"):
                 return b"terraform {\n  " + source[block.spot.start : block.spot.end] + b"\n}\n"
     return None

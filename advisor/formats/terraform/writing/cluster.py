@@ -71,9 +71,10 @@ _CREATION_ONLY_ARGUMENTS: Final = [
 def build_cluster_blocks(draft: ExportDraft, net: TerraformNetwork) -> Iterator[TopLevelBlock]:
     """Yield the cluster, its prerequisites, and its access entries and ingress rules."""
     design = draft.design
-    trusted = build_service_trust_policy(
-        "eks.amazonaws.com", *(["sts:TagSession"] if uses_auto_mode(design) else [])
-    )
+    if uses_auto_mode(design):
+        trusted = build_service_trust_policy("eks.amazonaws.com", "sts:TagSession")
+    else:
+        trusted = build_service_trust_policy("eks.amazonaws.com")
     yield build_role(design, "cluster", trusted)
     yield build_policy_attachments(design, "cluster", _cluster_role_policy_names(draft))
     if has_auto_mode_tags(design):

@@ -50,10 +50,10 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> Instruction
     """Return the title, the steps and the notes. ``required`` has the variables to set."""
     draft, design = deployment.draft, deployment.design
     title = f"Cluster {design.name} for Terraform and OpenTofu"
-    needs = [
-        *([f"Set {', '.join(required)} in terraform.tfvars."] if required else ()),
-        "To share the state, first enable the backend in backend.tf.",
-    ]
+    needs = []
+    if required:
+        needs.append(f"Set {', '.join(required)} in terraform.tfvars.")
+    needs.append("To share the state, first enable the backend in backend.tf.")
     program = (
         "The script runs the program that wrote the lock file, or else tofu if it is installed. "
         "To choose, set TF_PROGRAM to tofu or terraform. Both accept the same arguments. "

@@ -316,8 +316,9 @@ class TerraformNodeBuilder:
 
     def _security_group_ids(self, pool: NodePool, *, alone: bool) -> list[HclExpression] | None:
         """Return the security group IDs, or None to let EKS attach the cluster security group."""
-        found = [_GROUP, *([HclExpression("aws_security_group.ssh.id")] if pool.ssh else [])]
-        return found if alone or pool.ssh else None
+        if pool.ssh:
+            return [_GROUP, HclExpression("aws_security_group.ssh.id")]
+        return [_GROUP] if alone else None
 
     def _choose_ami(self, pool: NodePool, *, alone: bool) -> Any:
         if own := get_custom_ami(pool):

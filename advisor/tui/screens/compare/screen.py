@@ -33,7 +33,7 @@ _PICTURE_HEIGHT: Final = 13
 class CompareScreen(WizardScreen[None]):
     """The verdict, the table, a sentence for each design and, where they fit, the architectures."""
 
-    CSS_PATH: ClassVar = ["design.tcss", "compare.tcss"]
+    CSS_PATH: ClassVar = ["../design.tcss", "compare.tcss"]
 
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("escape", "app.pop_screen", "Back", key_display="Esc", id="compare.back"),

@@ -12,7 +12,7 @@ from textual.content import Content
 
 from advisor.decisions import Step
 from advisor.decisions.route import POOLS
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 from advisor.tui import messages
 from advisor.tui.decision.state import Previews
 from advisor.tui.nodes.shortlists import shorten_option_list

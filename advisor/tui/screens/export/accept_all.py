@@ -9,6 +9,7 @@ from textual.app import App
 from advisor.errors import AdvisorError
 from advisor.report.wording.departures import describe_departure_cost, title_departure
 from advisor.session import Session
+from advisor.text import shorten_list
 from advisor.tui.questions.answers import describe_rejection
 from advisor.tui.screens.dialogs import confirm
 
@@ -34,7 +35,6 @@ async def offer_all_recommendations(app: App[Any], work: OpenDesign) -> None:
     if not lines:
         app.notify("No recommendation applies without a new cluster or another tool.")
         return
-    if rest := lines[_MAX_LISTED_CHANGES:]:
-        lines[_MAX_LISTED_CHANGES:] = [f"and {len(rest)} more"]
+    lines = shorten_list(lines, _MAX_LISTED_CHANGES)
     if await confirm(app, "Accept all recommendations?", "\n".join(lines), "Apply"):
         work.replace(accepted.design, "Accept all recommendations")

@@ -11,7 +11,7 @@ from advisor.changes.update_behavior import is_irreversible
 from advisor.compare import format_decision_value
 from advisor.decisions import Decision, get_answer, list_applicable_decisions
 from advisor.model.design import Design
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 from advisor.tui.rendering.theme import MUTED, ONE_WAY
 from advisor.tui.screens.export.rows import build_text_row
 from advisor.tui.screens.export.sections import IRREVERSIBLE, Section

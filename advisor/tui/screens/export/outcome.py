@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from textual.content import Content
 
 from advisor.formats.steps.lines import Command
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 from advisor.tui.rendering.theme import DONE, MUTED, SUCCESS, WARNING
 from advisor.tui.screens.export import rows
 from advisor.tui.screens.export.review import Review

@@ -20,7 +20,7 @@ from advisor.errors import AdvisorError
 from advisor.formats.exporting.folder import README
 from advisor.formats.steps.lines import Command, Heading
 from advisor.formats.writing import targets
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 from advisor.tui.base_app import BaseApp
 from advisor.tui.editing.placeholders import list_placeholders
 from advisor.tui.messages import JumpWanted, ProblemsCounted, ViewChosen

@@ -15,7 +15,7 @@ from advisor.actions.export.tool_choice import describe_target
 from advisor.errors import AdvisorError
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.report.export import describe_outdated_values
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 from advisor.tui.rendering.diffs import name_changed_files, name_input
 from advisor.tui.screens.export.rows import preview_file
 from advisor.tui.threads.background import run_in_thread

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from textual.content import Content
 
 from advisor.actions.export.tool_choice import describe_target
-from advisor.report.layout.text import format_count, join_words
+from advisor.text import format_count, join_words
 from advisor.tui.rendering.theme import ERROR, MUTED, RECOMMENDED, SUCCESS, WARNING
 from advisor.tui.screens.export.rows import join_lines, render_fold_mark, render_star
 from advisor.tui.widgets.row_page import PageRow
@@ -47,8 +47,9 @@ def iter_section_rows(
         action=("hide" if is_open else "show", toggle),
         is_fold=True,
     )
-    for row in list_rows() if is_open else ():
-        yield row._replace(label=Content("  ") + row.label)
+    if is_open:
+        for row in list_rows():
+            yield row._replace(label=Content("  ") + row.label)
 
 
 def summarize_tool(target: str, found: Comparisons, failure: str = "") -> PageRow:

@@ -114,9 +114,9 @@ async def _confirm_and_write(
 ) -> WriteOutcome | None:
     """Ask again for as long as the files change while the user reads the question."""
     # Those commands read the files, and the next ones start from their result.
-    notice = "Run the commands of your last write before you write again." * bool(
-        work.original.rollouts
-    )
+    notice = ""
+    if work.original.rollouts:
+        notice = "Run the commands of your last write before you write again."
     while write_back := await _plan_write(app, work, source):
         answer = await app.push_screen_wait(
             WriteDialog(write_back, notice, offers_export=offers_export)
@@ -173,6 +173,6 @@ def _explain_no_edits(work: OpenDesign, write_back: WriteBack, *, offers_export:
         notes.append(
             f"Your waivers are already written. Use them with: {work.cluster.check_command}"
         )
-    answers = [DialogChoice("elsewhere", "e", "Export to another path")] * offers_export
+    answers = [DialogChoice("elsewhere", "e", "Export to another path")] if offers_export else []
     title = f"There is nothing to write to {name_input(write_back.edit.before.input.name)}."
     return Ask(title, "\n".join(notes), [*answers, CANCEL])

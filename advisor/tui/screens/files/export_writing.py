@@ -44,10 +44,10 @@ from advisor.report.changes.export_changes import (
     list_apply_steps,
 )
 from advisor.report.export import describe_existing_files
-from advisor.report.layout.text import format_count
 from advisor.store.files import format_path
 from advisor.store.output_folder import EditedFilesError
 from advisor.store.user_files import describe_copy, reject_input, replace_file
+from advisor.text import format_count
 from advisor.tui.screens.dialogs import (
     CANCEL,
     Ask,

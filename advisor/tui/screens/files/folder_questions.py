@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, Final
 from advisor.errors import AdvisorError
 from advisor.model.documents.folder_design import list_different_fields
 from advisor.recommend.main_answers import compare_main_answers
-from advisor.report.layout.text import format_count
+from advisor.text import format_count
 from advisor.tui.screens.dialogs import Ask, DialogChoice, show_error_dialog
 from advisor.tui.screens.files.design_files import confirm_close
 

@@ -20,8 +20,8 @@ from advisor.model.text import printable
 from advisor.report.changes.export_changes import describe_changed_files, describe_changes
 from advisor.report.changes.node_offers import describe_kept_nodes
 from advisor.report.changes.notice import build_folder_notice
-from advisor.report.layout.text import format_count
 from advisor.store.output_folder import COPIES_FOLDER, EditedFilesError
+from advisor.text import format_count
 from advisor.tui.rendering.notice import render_notice
 from advisor.tui.screens.dialogs import CANCEL, Ask, DialogChoice
 

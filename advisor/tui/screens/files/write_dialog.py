@@ -98,7 +98,9 @@ class WriteDialog(Dialog[str]):
         for pane, height in heights.items():
             pane.styles.height = height
             keys = "↑↓" if pane.has_focus else "Tab"
-            pane.border_subtitle = f"{keys} {needs[pane] - height} more" * (height < needs[pane])
+            pane.border_subtitle = (
+                f"{keys} {needs[pane] - height} more" if height < needs[pane] else ""
+            )
 
     def action_export(self) -> None:
         """Write a full export to another path instead."""

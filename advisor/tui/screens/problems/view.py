@@ -283,7 +283,10 @@ class ProblemsView(Vertical):
 
     def _draw_change(self, row: ProblemRow, fix: ProblemFix | None) -> None:
         checked = self._checked.get(row.id) if fix else None
-        title = "Changes" if fix else "How to fix it" if row.problem else "Rules"
+        if fix:
+            title = "Changes"
+        else:
+            title = "How to fix it" if row.problem else "Rules"
         parts = [self._render_warnings(row), render_change(row)]
         if row.problem and (obstacle := self._find_obstacle(row)):
             parts = [

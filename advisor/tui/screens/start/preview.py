@@ -14,10 +14,10 @@ from advisor.inputs import LoadedDesign
 from advisor.model.design import is_imported
 from advisor.model.imported.unknown_inputs import qualify_name
 from advisor.model.text import printable
-from advisor.report.layout.amounts import format_dollars
 from advisor.report.wording.gaps import describe_design_gaps
 from advisor.report.wording.scenarios import describe_requirement
 from advisor.report.wording.totals import format_exclusions, format_total, format_without_commitment
+from advisor.text import format_dollars
 from advisor.tui.rendering.platform_line import format_platform_line
 from advisor.tui.rendering.theme import ERROR, MUTED
 from advisor.tui.start_items import Fold, StartItem, StartItemKind
@@ -142,7 +142,7 @@ def _render_main_answers(evaluation: Evaluation) -> Content:
 
 
 def _render_key_figures(item: StartItem, evaluation: Evaluation) -> Content:
-    from advisor.tui.rendering import problem_marks
+    from advisor.tui.rendering import problem_marks  # not for the first paint
 
     marks = problem_marks.list_problem_marks(evaluation)
     design, bill = evaluation.design, evaluation.bill

@@ -19,6 +19,7 @@ from textual.widgets import OptionList, Static
 from advisor import __version__, presets
 from advisor.errors import AdvisorError
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.text import format_dollars
 from advisor.tui import WizardContext
 from advisor.tui.base_app import BaseApp
 from advisor.tui.screens.dialogs import confirm, show_error_dialog
@@ -221,7 +222,6 @@ class StartScreen(WizardScreen[None]):
             self.call_after_refresh(call_after, self, _PRICE_SECONDS, self._price_next)
 
     def _price_next(self) -> None:
-        from advisor.report.layout.amounts import format_dollars
 
         item = self._list.find_unpriced_item()
         # The list is filled and priced again when the screen resumes.

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 from advisor.model.derived_fields import update_origin
 from advisor.model.queries.zone_goals import CAPACITY_FIELD
-from advisor.model.sentences import lower_first_word
 from advisor.recommend.ranking import ordering
 from advisor.recommend.ranking.objectives import compute_objectives, round_to_tenths
 from advisor.recommend.ranking.ordering import (
@@ -486,21 +485,6 @@ def test_a_name_keeps_its_case(name, is_unnamed, opening):
 )
 def test_cost_in_a_sentence(base, other, text):
     assert describe_cost(candidate("", **base), candidate("", **other)) == text
-
-
-@named_cases(
-    "text, lowered",
-    {
-        "a word": ("An AZ is down", "an AZ is down"),
-        "an abbreviation": ("STS is down", "STS is down"),
-        "Spot": ("Spot is reclaimed", "Spot is reclaimed"),
-        "a name of two words": ("Session Manager works.", "Session Manager works."),
-        "its first word alone": ("Cluster upgrade", "cluster upgrade"),
-        "only a name": ("Karpenter", "Karpenter"),
-    },
-)
-def test_lower_first_word(text, lowered):
-    assert lower_first_word(text) == lowered
 
 
 NO_INGRESS = eks({"load_balancing.kind": "none"})

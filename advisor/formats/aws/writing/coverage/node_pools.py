@@ -143,7 +143,14 @@ def _build_node_class_verdicts(private: bool) -> dict[str, PoolVerdictFunction]:
     by_pods = not_expressible(
         "request the vpc.amazonaws.com/efa resource in the pods that need EFA"
     )
-    no_address = not_expressible("nodes in private subnets do not get public IP addresses")
+
+    def assess_public_ip(pool: NodePool, at: str) -> Verdict:
+        if not private:
+            return expressed(f"{at}: spec.associatePublicIPAddress")
+        if pool.public_ip:
+            return not_expressible("nodes in private subnets do not get public IP addresses")
+        return INFORMS
+
     return {
         "image_family": lambda pool, at: (
             expressed(f"{at}: spec.amiSelectorTerms")
@@ -154,11 +161,7 @@ def _build_node_class_verdicts(private: bool) -> dict[str, PoolVerdictFunction]:
             )
         ),
         "custom_image": _assess_custom_ami,
-        "public_ip": lambda pool, at: (
-            expressed(f"{at}: spec.associatePublicIPAddress")
-            if not private
-            else (no_address if pool.public_ip else INFORMS)
-        ),
+        "public_ip": assess_public_ip,
         "max_pods": lambda pool, at: (
             INFORMS if pool.max_pods is None else expressed(f"{at}: spec.kubelet.maxPods")
         ),

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.aws.writing.access_entries import build_access_coverage
-from advisor.formats.aws.writing.coverage import shared_fields as coverage
+from advisor.formats.aws.writing.coverage import shared_fields
 from advisor.formats.aws.writing.coverage.node_pools import (
     assess_zonal_shift,
     build_karpenter_chart_coverage,
@@ -138,7 +138,7 @@ def build_control_plane_coverage(draft: ExportDraft) -> CoverageTable:
 
 def _assess_api_endpoint(draft: ExportDraft) -> CoverageTable:
     return {
-        **coverage.build_api_endpoint_coverage(
+        **shared_fields.build_api_endpoint_coverage(
             draft.design,
             public="Cluster.ResourcesVpcConfig.EndpointPublicAccess",
             private="Cluster.ResourcesVpcConfig.EndpointPrivateAccess",
@@ -183,7 +183,7 @@ def build_autoscaling_coverage(draft: ExportDraft) -> CoverageTable:
     return {
         **common_coverage.pod_autoscaler_coverage(),
         "autoscaling.engine": lambda field: _assess_autoscaler_engine(field, draft),
-        "autoscaling.interruption": coverage.assess_interruption_handling(
+        "autoscaling.interruption": shared_fields.assess_interruption_handling(
             draft.design,
             "InterruptionQueue",
             "this type of interruption handling requires Karpenter, which is not installed in "
@@ -228,7 +228,7 @@ def build_operations_coverage(draft: ExportDraft) -> CoverageTable:
     """Build the coverage table for the sections from ``storage`` to ``platform``, except quotas."""
     return {
         **common_coverage.operations_coverage(),
-        **coverage.build_eks_operations_coverage(draft.design, get_addon_logical_id),
+        **shared_fields.build_eks_operations_coverage(draft.design, get_addon_logical_id),
         **_assess_storage(draft),
         **_assess_identity(draft),
         **_assess_security(draft),
@@ -284,7 +284,7 @@ def _assess_security(draft: ExportDraft) -> CoverageTable:
             bool,
             expressed("Cluster.EncryptionConfig"),
         ),
-        "security.kms_key": coverage.assess_kms_key(
+        "security.kms_key": shared_fields.assess_kms_key(
             draft.design,
             "Cluster.EncryptionConfig[].Provider.KeyArn",
             "set security.kms_key to the full key ARN (arn:aws:kms:...); otherwise the export "

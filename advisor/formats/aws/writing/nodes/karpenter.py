@@ -37,6 +37,7 @@ from advisor.plan.karpenter.node_pool_limits import (
     list_node_pool_limits,
 )
 from advisor.plan.layout import pool_zones, subnets
+from advisor.text import pluralize
 
 UNSUPPORTED_VOLUME_TYPES: Final = (VolumeType.STANDARD, VolumeType.GP3A, VolumeType.IO2A)
 DISCOVERY_TAG: Final = "karpenter.sh/discovery"
@@ -88,7 +89,7 @@ def build_karpenter_node_pools(
     for limit in list_node_pool_limits(pool, draft.design, draft.catalog):
         ending, own_weight, capacity = suffix, weight, get_capacity_types(pool)
         if limit.role is NodePoolRole.ON_DEMAND:
-            nodes = f"{limit.nodes} On-Demand node{'' if limit.nodes == 1 else 's'}"
+            nodes = f"{limit.nodes} On-Demand {pluralize('node', limit.nodes)}"
             reason = f"Used first, up to its limit of {nodes}."
             ending, capacity = "-on-demand", ["on-demand"]
             own_weight = draft.with_pool_comment(pool, "on_demand_base", _BASE_WEIGHT, reason)

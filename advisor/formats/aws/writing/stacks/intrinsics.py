@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from advisor.errors import ExportError
+from advisor.text import capitalize_first
 
 _DYNAMIC: Final = "{{resolve:"
 
@@ -107,4 +108,4 @@ def to_logical_id(*parts: str) -> str:
     Punctuation is dropped, so different inputs can collide; see ``reserve_logical_id``.
     """
     words = re.findall(r"[A-Za-z0-9]+", " ".join(parts))
-    return "".join(word[0].upper() + word[1:] for word in words)[:240]
+    return "".join(capitalize_first(word) for word in words)[:240]

@@ -27,6 +27,7 @@ from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.yaml_documents import CompanionFile, render_companion_files
 from advisor.formats.steps.lines import Command
 from advisor.model.sections.infrastructure import NodePool
+from advisor.text import pluralize
 
 MAX_INLINE_BYTES: Final = 51_200
 """Larger templates must be uploaded to S3 (CloudFormation quotas: template body in a request)."""
@@ -250,7 +251,7 @@ def describe_node_count(pool: NodePool) -> str:
     """Describe a node group's size for a comment, such as ``3 to 6 nodes``."""
     if pool.min < pool.max:
         return f"{pool.min} to {pool.max} nodes"
-    return "1 node" if pool.max == 1 else f"{pool.max} nodes"
+    return f"{pool.max} {pluralize('node', pool.max)}"
 
 
 def add_count_parameter(
