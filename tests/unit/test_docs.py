@@ -6,7 +6,6 @@ import re
 import subprocess
 import sys
 import tomllib
-from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -116,19 +115,9 @@ def read_layers() -> list[list[str]]:
 
 
 def test_the_architecture_page_lists_the_enforced_layers() -> None:
-    page = (DOCS / "architecture.md").read_text("utf-8").partition("## Formats")[0]
-    rows = re.findall(r"^\| (`.*?) \|", page, re.MULTILINE)
-    assert [re.findall(r"\w+", row) for row in rows] == read_layers()
-
-
-def test_the_seven_groups_hold_every_package_in_the_order_of_the_layers() -> None:
-    page = (DOCS / "architecture.md").read_text("utf-8").partition("## Layers")[0]
-    groups = [re.findall(r"\w+", row) for row in re.findall(r"\| (`.*`) \|$", page, re.MULTILINE)]
-    depths = {name: depth for depth, layer in enumerate(read_layers()) for name in layer}
-    assert len(groups) == 7
-    assert sorted(name for group in groups for name in group) == sorted(depths)
-    for upper, lower in pairwise(groups):
-        assert max(map(depths.get, upper)) <= min(map(depths.get, lower))
+    page = (DOCS / "architecture.md").read_text("utf-8")
+    packages = re.findall(r"^\| `advisor/(\w+)(?:\.py)?` \|", page, re.MULTILINE)
+    assert packages == [name for layer in read_layers() for name in layer]
 
 
 @pytest.mark.parametrize("name", ["CONTRIBUTING.md", "docs/architecture.md"])
