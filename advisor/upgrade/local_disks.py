@@ -1,4 +1,4 @@
-"""Find the node groups whose upgrade erases data, which a plan leaves to the user."""
+"""Mark the node groups whose upgrade erases data, which a plan leaves to the user."""
 
 from __future__ import annotations
 
@@ -6,8 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
-from advisor.catalog import Catalog
-from advisor.changes import EditFacts, Loss, LossKind, list_losses
+from advisor.changes import Loss
 from advisor.changes.losses import describe_condition
 from advisor.model.design import Design
 from advisor.text import capitalize_first
@@ -25,15 +24,6 @@ _DRIFTS: Final = (
     "Its controller replaces the nodes after each control plane upgrade. To control when, first "
     "set nodes to 0 in its spec.disruption.budgets."
 )
-
-
-def find_disk_losses(design: Design, catalog: Catalog) -> dict[str, Loss]:
-    """Return what replacing its nodes erases, for each node group that has local disks."""
-    replaced = EditFacts(replaced_groups=tuple(pool.name for pool in design.nodes.pools))
-    losses = list_losses(design, design, catalog, replaced, running=True)
-    return {
-        loss.node_group: loss for loss in losses if loss.kind is LossKind.DATA and loss.node_group
-    }
 
 
 def describe_disk_loss(loss: Loss, action: str) -> str:

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from advisor.catalog import bundled
 from advisor.formats.cloudformation.planner.outdated_instances import plan_replacements
 from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.lines import Command
@@ -49,7 +50,9 @@ def test_the_commands_can_be_pasted_into_zsh(folder):
     folder.account.publish_ami()
     assert folder.run("./change.sh", "yes", "skip", "skip").code == 0
     variables = {"CLUSTER": "shop", "STACK": "shop", "REGION": "eu-central-1"}
-    procedure = Procedure(list(plan_replacements(folder.design, has_script=False)), (), variables)
+    procedure = Procedure(
+        list(plan_replacements(folder.design, bundled(), has_script=False)), (), variables
+    )
     block = join_block(line for line in list_pasted_lines(procedure) if isinstance(line, Command))
     result = folder.run_program(["zsh", "--no-rcs", "-c", block])
     assert result.code == 0, result.output

@@ -5,6 +5,7 @@ five external members, and three stacked nodes.
 """
 
 import json
+import re
 import threading
 import time
 from contextlib import closing, contextmanager
@@ -170,6 +171,10 @@ def report_health(account, node):
     return [list_alarm_values(account, alarm)[-1] for alarm in alarms]
 
 
+def read_config_map(folder, name):
+    return folder.instances.kubectl("-n", "kube-system", "get", "configmap", name, "-o", "yaml")
+
+
 def wait_until_healthy(folder):
     for node in list_etcd_nodes(folder.instances.account):
         node.run(f"until {ETCDCTL} endpoint health; do sleep 1; done")
@@ -303,3 +308,24 @@ def test_a_whole_replacement_keeps_the_quorum_and_every_acknowledged_write(folde
     assert not folder.account.list_outdated()
     assert {group: node.address for group, node in account.nodes.items()} == addresses
     assert folder.instances.kubectl("get", "pods", "--output", "name") == ""
+    # "kubeadm upgrade" rebuilds the API servers from this.
+    assert "encryption-provider-config" in read_config_map(folder, "kubeadm-config")
+
+
+@pytest.mark.skipif(not FULL, reason="It replaces the control plane nodes again.")
+def test_a_replacement_keeps_the_stored_version_of_an_upgrade_and_can_update_kube_proxy(
+    folder, account
+):
+    node = account.list_nodes("ControlPlane")[0]
+    upgrade = "sed 's/kubernetesVersion: v1.34/kubernetesVersion: v1.35/'"
+    replace = "kubectl --kubeconfig /etc/kubernetes/admin.conf replace -f -"
+    node.kubectl(f"-n kube-system get configmap kubeadm-config -o yaml | {upgrade} | {replace}")
+    folder.edit({"network.kube_proxy": "ipvs"})
+    run = folder.run("./apply.sh --yes", "yes", "yes")
+    assert run.code == 0, run.output
+    assert node not in account.list_nodes("ControlPlane")
+    assert "kubernetesVersion: v1.35" in read_config_map(folder, "kubeadm-config")
+    assert "mode: ipvs" not in read_config_map(folder, "kube-proxy")
+    for command in re.findall(r"(?:kubeadm|kubectl) .*kube-proxy[^\r\n]*", run.output):
+        account.list_nodes("ControlPlane")[0].run(command)
+    assert "mode: ipvs" in read_config_map(folder, "kube-proxy")

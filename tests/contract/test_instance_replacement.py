@@ -71,6 +71,7 @@ def test_a_new_ami_replaces_each_instance_after_a_backup(deploy, changes, order)
     ("edit", "order"),
     [
         ({"etcd.quota_gib": 4}, "EEEEE"),  # only in the metadata of a launch template
+        ({"etcd.version": "3.6.8"}, "EEEEE"),
         ({f"{WORKERS}.labels": {"team": "shop"}}, "WW"),
         ({f"{WORKERS}.instance_types": ["m6i.2xlarge", "m5.2xlarge"]}, "WW"),  # only in the group
         ({f"{WORKERS}.max": 30}, ""),
@@ -78,7 +79,7 @@ def test_a_new_ami_replaces_each_instance_after_a_backup(deploy, changes, order)
 )
 def test_an_edit_replaces_only_the_instances_that_it_changes(deploy, edit, order):
     mixed = {f"{WORKERS}.instance_types": ["m6i.2xlarge", "m5.2xlarge", "m7i.2xlarge"]}
-    folder = deploy(EXTERNAL | mixed, has_new_ami=False)
+    folder = deploy(EXTERNAL | mixed | {"etcd.version": "3.6.5"}, has_new_ami=False)
     folder.edit(edit)
     apply(folder)
     assert list_terminated_kinds(folder) == order
@@ -259,6 +260,26 @@ def test_a_node_with_local_volumes_is_not_even_drained(deploy):
     assert "would erase these local volumes: data-0. " in stop(folder)
     assert list_terminated_kinds(folder) == "CCCW"
     assert worker not in folder.instances.cordoned
+
+
+def test_only_a_person_erases_the_instance_store_of_workers(deploy):
+    folder = deploy({f"{WORKERS}.instance_types": ["i4i.2xlarge"]}, has_new_ami=False)
+    folder.edit({f"{WORKERS}.labels": {"team": "shop"}})
+    assert "erases 1,875 GB of instance store" in stop(folder)
+    assert list_terminated_kinds(folder) == ""
+    apply(folder, APPLY, "yes")
+    assert list_terminated_kinds(folder) == "WW"
+
+
+@pytest.mark.slow
+def test_a_worker_that_is_gone_since_it_was_listed_does_not_stop_the_others(deploy):
+    folder = deploy()
+    apply(folder, "./change.sh", "yes", "skip", "skip")
+    gone, other = folder.instances.select("Workers")
+    folder.account.replace(gone)
+    run = apply(folder, f"./replace-instances.sh '{gone} {other}'")
+    assert f"{gone} is no instance" in run.output
+    assert other not in folder.account.in_service
 
 
 @pytest.mark.slow

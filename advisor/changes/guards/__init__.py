@@ -11,7 +11,7 @@ from typing import Final
 from advisor.catalog import Catalog
 from advisor.changes.edit_facts import EditFacts
 from advisor.changes.guards import access, billing, capacity, data, network, rollout
-from advisor.changes.losses import Loss, sort_losses
+from advisor.changes.losses import Loss, LossKind, sort_losses
 from advisor.changes.transition import Transition
 from advisor.model.design import Design, is_imported
 
@@ -84,3 +84,12 @@ def run_guards(transition: Transition) -> tuple[Loss, ...]:
     """Return the losses that the guards find, most serious first."""
     guards = GUARDS if transition.is_running else _GUARDS_OF_ALL_DESIGNS
     return sort_losses(loss for guard in guards for loss in guard(transition))
+
+
+def find_disk_losses(design: Design, catalog: Catalog) -> dict[str, Loss]:
+    """Return what replacing its nodes erases, for each node group that has local disks."""
+    replaced = EditFacts(replaced_groups=tuple(pool.name for pool in design.nodes.pools))
+    losses = list_losses(design, design, catalog, replaced, running=True)
+    return {
+        loss.node_group: loss for loss in losses if loss.kind is LossKind.DATA and loss.node_group
+    }

@@ -7,7 +7,7 @@ two exports differ in it, and a resource as retired once any export had it.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any, Final, NamedTuple
 
 from advisor.formats.steps.step import compute_digest
@@ -78,11 +78,15 @@ class History:
 
     def track_field(self, design: Design, path: str) -> bool:
         """Like ``track``, for a field that the records of earlier releases have no entry for."""
+        return self.track_derived(design, path, lambda each: paths.get_plain(each, path))
+
+    def track_derived(self, design: Design, name: str, derive: Callable[[Design], Any]) -> bool:
+        """Like ``track_field``, for a value that follows from a design's fields."""
         if self.previous is not None:
-            digest = compute_digest(paths.get_plain(self.previous, path))
-            entry = HistoryEntry("field", path, digest, has_changed=False, is_current=True)
-            self._earlier.setdefault(("field", path), entry)
-        return self.track("field", path, paths.get_plain(design, path))
+            digest = compute_digest(derive(self.previous))
+            entry = HistoryEntry("field", name, digest, has_changed=False, is_current=True)
+            self._earlier.setdefault(("field", name), entry)
+        return self.track("field", name, derive(design))
 
     def track_successors(self, *kinds: str) -> list[str]:
         """Return the resources that came with an export that retired others. Record them first."""

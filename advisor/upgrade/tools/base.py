@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from advisor.catalog import Catalog
 from advisor.changes import Loss
+from advisor.changes.guards import find_disk_losses
 from advisor.changes.rollout_time import estimate_rollout_minutes
 from advisor.formats.aws.default_ami import (
     FIRST_AL2023_DEFAULT,
@@ -40,7 +41,7 @@ from advisor.upgrade.inventory import (
     list_unmanaged_addons,
     match_pool_name,
 )
-from advisor.upgrade.local_disks import find_disk_losses, mark_manual_groups
+from advisor.upgrade.local_disks import mark_manual_groups
 from advisor.upgrade.planning import Step as PlanStep
 from advisor.upgrade.stages import (
     Stage,

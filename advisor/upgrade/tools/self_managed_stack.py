@@ -7,6 +7,7 @@ from functools import cached_property
 from typing import Any, Final
 
 from advisor.changes import Loss
+from advisor.changes.guards import find_disk_losses
 from advisor.errors import ExportError
 from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.aws.writing.stacks.template import to_stack_name
@@ -25,7 +26,6 @@ from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
 from advisor.model.vocabulary import EtcdTopology
 from advisor.upgrade.inventory import Component, ComponentKind
-from advisor.upgrade.local_disks import find_disk_losses
 from advisor.upgrade.stages import CHECK_NODES, Host, Stage, explain_step
 from advisor.upgrade.tools.base import StepChange
 from advisor.upgrade.tools.kubeadm import KubeadmUpgrade

@@ -628,6 +628,13 @@ Mappings:
           install_secrets
           run_with_empty_data kubeadm join --config "$FILES/join.yaml"
         }
+        upload_config() {
+          local stored
+          stored=$(kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system get configmap \
+            kubeadm-config --ignore-not-found --output 'jsonpath={.data.ClusterConfiguration}') || return
+          [[ $stored == *"kubernetesVersion: v${KUBERNETES%.*}."* ]] || return 0
+          run_kubeadm "$INIT_CONFIG" init phase upload-config kubeadm
+        }
         resume_cluster() {
           clear_node
           install_secrets
@@ -637,6 +644,7 @@ Mappings:
           run_kubeadm "$INIT_CONFIG" init phase control-plane all
           run_kubeadm "$INIT_CONFIG" init phase kubelet-start
           retry 10 10 run_kubeadm "$INIT_CONFIG" init phase mark-control-plane
+          retry 10 10 upload_config
           run_kubeadm "$INIT_CONFIG" init phase kubelet-finalize all
         }
         configure_control_plane() {
@@ -1661,7 +1669,7 @@ Resources:
               - Key: kubernetes.io/cluster/2016-true-ha
                 Value: owned
               - Key: k8s-advisor/files
-                Value: "841caf251085"
+                Value: "6b01fe5a93da"
         UserData:
           Fn::Base64:
             Fn::Join:

@@ -49,7 +49,7 @@ def plan_change(
     update = _track_template(draft, exported, files, history)
     template, variables = update.template, build_variables(design)
     state = StackState(design, select_stack(design), update, select_launch_settings(template))
-    plan = plan_steps(state, history)
+    plan = plan_steps(state, draft.catalog, history)
     steps = list(plan_creation(draft, template, update.flags))
     if history.track("setting", "template", template):
         steps += plan.update  # a resumed creation may have deployed an earlier export

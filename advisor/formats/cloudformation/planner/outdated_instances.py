@@ -8,10 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
+from advisor.catalog import Catalog
+from advisor.changes.guards import find_disk_losses
+from advisor.changes.losses import describe_loss
 from advisor.formats.aws.writing.stacks.steps import Stack
 from advisor.formats.cloudformation.planner.libraries import REPLACEMENT, UPDATES
 from advisor.formats.cloudformation.tags import ALARM_TOPIC
-from advisor.formats.exporting.history import History
 from advisor.formats.kubeadm.draft import list_control_plane_nodes, list_etcd_nodes
 from advisor.formats.steps.calls import (
     Expansion,
@@ -21,7 +23,7 @@ from advisor.formats.steps.calls import (
     expand_variable,
 )
 from advisor.formats.steps.library import BASICS
-from advisor.formats.steps.step import Consent, Mode, Notice, Phase, Prose, Step
+from advisor.formats.steps.step import Consent, Mode, Phase, Prose, Step
 from advisor.model.design import Design
 
 REPLACE_SCRIPT: Final = "replace-instances.sh"
@@ -38,11 +40,6 @@ _WORKERS: Final = (
     "This drains and replaces the workers one at a time, so their pods need the spare capacity of "
     "one node. Data in emptyDir and hostPath volumes is lost. It stops at a blocked drain, and at "
     "a node with a local PersistentVolume."
-)
-_STARTS_ENCRYPTING: Final = (
-    "If the cluster does not encrypt Secrets yet, its API servers cannot read the Secrets that "
-    "their replacements write. Replace all control plane nodes in one run, at a quiet time. "
-    "Existing Secrets are encrypted when they are next written."
 )
 _ACCEPT_DOWNTIME: Final = "--accept-downtime"
 
@@ -67,13 +64,6 @@ def list_etcd_risks(design: Design) -> list[Risk]:
     return risks
 
 
-def announce_encryption_change(design: Design, history: History) -> Iterator[Notice]:
-    """Yield the warning for turning on the encryption. Turning it off needs a new cluster."""
-    is_edited = history.track_field(design, "security.secrets_encryption")
-    if is_edited and design.security.secrets_encryption:
-        yield Notice(Prose(_STARTS_ENCRYPTING, Consent.PERSON))
-
-
 def require_current_stack(stack: Stack) -> Step:
     """Return the step that rejects an older stack, whose new instances would not find its CAs."""
     call = call_function(UPDATES, "require_current_stack", ALARM_TOPIC, *stack.selector)
@@ -81,7 +71,7 @@ def require_current_stack(stack: Stack) -> Step:
     return Step("Check that the stack can be updated", [call], command, phase=Phase.CHANGE)
 
 
-def plan_replacements(design: Design, *, has_script: bool) -> Iterator[Step]:
+def plan_replacements(design: Design, catalog: Catalog, *, has_script: bool) -> Iterator[Step]:
     """Yield the steps. Without a folder's script, they define its functions themselves."""
     risks = list_etcd_risks(design)
     if len(list_control_plane_nodes(design)) == 1:
@@ -93,6 +83,8 @@ def plan_replacements(design: Design, *, has_script: bool) -> Iterator[Step]:
     title = "Replace the outdated etcd and control plane instances"
     yield from _plan_kind("members", title, members, options, has_script=has_script)
     title, workers = "Drain and replace the outdated workers", [Prose(_WORKERS, Consent.REVIEW)]
+    losses = find_disk_losses(design, catalog).values()
+    workers += (Prose(describe_loss(loss), Consent.PERSON) for loss in losses)
     yield from _plan_kind("workers", title, workers, [], has_script=has_script)
 
 

@@ -65,6 +65,7 @@ def _compare_states(edit: EditedFiles, stack: Stack, before: Tree, after: Tree) 
     deployed = TemplateUpdate(before, None, (), {})
     plan_steps(
         StackState(transition.before, stack, deployed, select_launch_settings(old), entries),
+        transition.catalog,
         history,
     )
     file = edit.get_path_word(path), edit.after[path]
@@ -75,7 +76,7 @@ def _compare_states(edit: EditedFiles, stack: Stack, before: Tree, after: Tree) 
     )
     entries |= find_entries(new)
     state = StackState(transition.after, stack, update, select_launch_settings(new), entries)
-    return plan_steps(state, History(history.entries, transition.before))
+    return plan_steps(state, transition.catalog, History(history.entries, transition.before))
 
 
 def _find_cluster_name(template: Tree) -> str:

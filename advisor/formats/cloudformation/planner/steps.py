@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from advisor.catalog import Catalog
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP
 from advisor.formats.aws.steps.private_api import plan_closing
 from advisor.formats.aws.writing.network.added_cidrs import track_added_cidrs
@@ -14,9 +15,12 @@ from advisor.formats.cloudformation.planner.access import plan_access_update
 from advisor.formats.cloudformation.planner.earlier_change_sets import associate_cidrs_first
 from advisor.formats.cloudformation.planner.outdated_instances import (
     REPLACEMENT_NOTICE,
-    announce_encryption_change,
     plan_replacements,
     require_current_stack,
+)
+from advisor.formats.cloudformation.planner.self_managed_edits import (
+    announce_disruptions,
+    plan_kube_proxy_update,
 )
 from advisor.formats.cloudformation.planner.template_update import (
     TemplateUpdate,
@@ -28,6 +32,7 @@ from advisor.formats.exporting.cluster_steps.older_nodes import (
     replace_each_node,
     replace_older_nodes,
 )
+from advisor.formats.exporting.draft import is_kube_proxy_disabled
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.live_counts import (
     KEEPS_LIVE_COUNTS,
@@ -70,7 +75,7 @@ class StackSteps(NamedTuple):
     needs_cluster_name: bool
 
 
-def plan_steps(state: StackState, history: History) -> StackSteps:
+def plan_steps(state: StackState, catalog: Catalog, history: History) -> StackSteps:
     """Return the steps that apply after any state in ``history``, and record this one there."""
     design, stack, update = state.design, state.stack, state.update
     is_exported = state.own_entries is None
@@ -101,8 +106,13 @@ def plan_steps(state: StackState, history: History) -> StackSteps:
     else:
         # Any update can bring a newer AMI, so the steps are there without an edit that needs them.
         steps.insert(0, require_current_stack(stack))
-        replacements += plan_replacements(design, has_script=is_exported)
-        notices += announce_encryption_change(design, history)
+        replacements += plan_replacements(design, catalog, has_script=is_exported)
+        # The add-ons come between these two lists, and Services need kube-proxy or the CNI.
+        if is_kube_proxy_disabled(design):
+            clean_up += plan_kube_proxy_update(design, history)
+        else:
+            replacements += plan_kube_proxy_update(design, history)
+        notices += announce_disruptions(design, catalog, history)
         if relaunches:
             notices.append(Notice(Prose(REPLACEMENT_NOTICE), state.launch_settings))
     return StackSteps(

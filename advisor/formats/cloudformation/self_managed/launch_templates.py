@@ -53,6 +53,7 @@ from advisor.formats.cloudformation.self_managed.resource_selection import (
     list_instance_subnet_roles,
     uses_ssh_key,
 )
+from advisor.formats.cloudformation.tags import BOOTSTRAP_FOLDER
 from advisor.formats.exporting.comments import Documents, strip_comments
 from advisor.formats.exporting.draft import has_api_load_balancer, has_private_nodes
 from advisor.formats.exporting.shell import quote_shell_word
@@ -73,8 +74,6 @@ from advisor.plan.nodes.volumes import UBUNTU_MIN_ROOT_GIB, UNLISTED_VOLUME_TYPE
 
 MAX_USER_DATA_BYTES: Final = 16_384
 """The user data size limit before Base64 encoding (EC2 User Guide)."""
-FOLDER: Final = "/etc/k8s-machine"
-"""The directory in which an instance stores its bootstrap files."""
 
 _ETCD_SCRIPTS: Final = ("etcd_data", "etcd_health", "etcd_maintenance")
 _SCRIPTS_BY_ROLE: Final = {
@@ -128,7 +127,8 @@ def build_control_plane_bootstrap(draft: KubeadmDraft, template: str) -> Bootstr
     else:
         # kubeadm signs the client certificate with the etcd CA only for a local etcd.
         init, cluster = etcd.build_etcd_member_documents(draft, _NODE, _ADDRESS, _ADDRESS)
-        del cluster["etcd"]["local"]["extraArgs"]  # an edit of them would outdate these nodes
+        for unused in ("extraArgs", "imageTag"):  # an edit of them would outdate these nodes
+            cluster["etcd"]["local"].pop(unused, None)
         files["etcd-client.template"] = [init, cluster]
     if design.security.audit_log:
         files["audit-policy.yaml"] = [security.build_audit_policy()]
@@ -232,7 +232,7 @@ def _build_shell_variables(draft: KubeadmDraft) -> dict[str, str]:
     found = {
         "CLUSTER": design.name,
         "KUBERNETES": draft.kubernetes,
-        "FILES": FOLDER,
+        "FILES": BOOTSTRAP_FOLDER,
         "VOLUME": etcd.ETCD_MOUNT_POINT,
         "API_ADDRESSES": " ".join(addresses),
         "API_BALANCED": "yes"

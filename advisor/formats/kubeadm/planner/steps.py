@@ -128,14 +128,18 @@ def _update_kube_proxy(state: ClusterState, history: History) -> Iterator[Call |
     is_disabled = is_kube_proxy_disabled(state.design)
     # Without its own document, kube-proxy runs with the defaults.
     settings = [each for each in state.documents if each.get("kind") == PROXY_KIND] or None
-    if not history.track("setting", "kube-proxy", [] if is_disabled else settings):
-        return
-    if is_disabled:
+    if history.track("setting", "kube-proxy", [] if is_disabled else settings):
+        yield from apply_kube_proxy_mode(state.design, state.config)
+
+
+def apply_kube_proxy_mode(design: Design, config: Word) -> Iterator[Call | Prose]:
+    """Yield the commands for a control plane node that has the kubeadm configuration ``config``."""
+    if is_kube_proxy_disabled(design):
         yield Prose("Once the CNI is set to replace kube-proxy, on the first control plane node:")
         yield _KUBECTL.extend("delete", "daemonset", "kube-proxy", "--ignore-not-found")
     else:
         yield Prose("On the first control plane node, update kube-proxy:")
-        yield run_init_phase(state.config, "addon", "kube-proxy")
+        yield run_init_phase(config, "addon", "kube-proxy")
         yield _KUBECTL.extend("rollout", "restart", "daemonset/kube-proxy")
 
 

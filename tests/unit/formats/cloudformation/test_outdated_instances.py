@@ -2,6 +2,7 @@
 
 import pytest
 
+from advisor.catalog import bundled
 from advisor.formats.cloudformation.planner.outdated_instances import (
     REPLACEMENT_NOTICE,
     plan_replacements,
@@ -28,7 +29,7 @@ EXTERNAL = {"etcd.topology": "dedicated"}
 )
 def test_the_script_gets_an_option_only_after_a_person_has_answered(changes, options):
     design = answer_preset("ha-kops", STACK | changes)
-    _, members, _, workers = plan_replacements(design, has_script=True)
+    _, members, _, workers = plan_replacements(design, bundled(), has_script=True)
     assert list(members.calls[0].words[2:]) == options
     assert members.consent is (Consent.PERSON if options else Consent.REVIEW)
     assert (workers.calls[0].words[2:], workers.consent) == ((), Consent.REVIEW)

@@ -65,6 +65,16 @@ join_cluster() {
   run_with_empty_data kubeadm join --config "$FILES/join.yaml"
 }
 
+# "kubeadm upgrade" and "kubeadm join" read this ConfigMap, and would otherwise undo an edit.
+# During an upgrade it has another minor version than the launch template, and must keep that.
+upload_config() {
+  local stored
+  stored=$(kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system get configmap \
+    kubeadm-config --ignore-not-found --output 'jsonpath={.data.ClusterConfiguration}') || return
+  [[ $stored == *"kubernetesVersion: v${KUBERNETES%.*}."* ]] || return 0
+  run_kubeadm "$INIT_CONFIG" init phase upload-config kubeadm
+}
+
 # Starts on existing etcd data. Unlike "kubeadm join", this needs no other control plane node.
 resume_cluster() {
   clear_node
@@ -75,6 +85,7 @@ resume_cluster() {
   run_kubeadm "$INIT_CONFIG" init phase control-plane all
   run_kubeadm "$INIT_CONFIG" init phase kubelet-start
   retry 10 10 run_kubeadm "$INIT_CONFIG" init phase mark-control-plane
+  retry 10 10 upload_config
   run_kubeadm "$INIT_CONFIG" init phase kubelet-finalize all
 }
 

@@ -38,6 +38,7 @@ read_template_minor() {
 
 # describe_instances NAMES: prints "KIND INSTANCE STATE VERSION ETCD_ROLE ETCD_MEMBERS" for each
 # instance. Its state is "chosen" if it is outdated, and NAMES has its ID or its node.
+# It fails only if it knows none of NAMES, because a worker can be interrupted after it was listed.
 describe_instances() {
   local instances reports nodes
   instances=$(list_stack_instances) && reports=$(describe_members "$instances") &&
@@ -48,16 +49,17 @@ describe_instances() {
     part == 1 && NF { node[$1] = $2; facts[$1] = $4 " none 0" }
     part == 2 { facts[$1] = $2 == "healthy" ? $3 " " $4 " " $5 : "" }
     part == 3 && $3 != "short" {
-      if ($3 == "outdated" && ($2 in wanted || node[$2] in wanted)) $3 = "chosen"
+      if ($2 in wanted || node[$2] in wanted) {
+        found = 1
+        if ($3 == "outdated") $3 = "chosen"
+      }
       delete unknown[$2]
       delete unknown[node[$2]]
       print $0, (facts[$2] == "" ? "unknown none 0" : facts[$2])
     }
     END {
-      for (name in unknown) {
-        print name " is no instance or node of the stack." > "/dev/stderr"
-        exit 1
-      }
+      for (name in unknown) print name " is no instance or node of the stack." > "/dev/stderr"
+      exit !found
     }'
 }
 
