@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.cli.conftest import Run
+from tests.cli.conftest import DESIGN, Run
 from tests.support.running_clusters import EKS_1_31, KOPS_1_30
 from tests.support.step_scripts import read_scripts
 from tests.unit.formats.kube_aws.test_import import CLUSTER as KUBE_AWS
@@ -177,3 +177,14 @@ def test_the_way_off_a_retired_tool_is_advice(run: Run, tmp_path: Path) -> None:
     done = run("upgrade", "old.yaml")
     assert done.code == 2
     assert "k8s-advisor fix old.yaml" in done.err
+
+
+@pytest.mark.slow
+def test_a_design_overrides_the_hours_of_a_step(run: Run, tmp_path: Path) -> None:
+    design = yaml.safe_load(DESIGN) | {
+        "kubernetes": {"version": "1.35"},
+        "assumptions": {"cost": {"upgrade.hours_per_step": 17}},
+    }
+    (tmp_path / "design.yaml").write_text(yaml.safe_dump(design))
+    done = run("upgrade", "design.yaml", "--to", "1.36")
+    assert "17 hours of work" in " ".join(done.out.split())

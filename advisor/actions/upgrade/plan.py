@@ -29,6 +29,7 @@ from advisor.actions.upgrade.source import UpgradeSource, find_upgrade_source
 from advisor.actions.upgrade.verification import name_sharing_deployments, verify_steps
 from advisor.availability import Parameters
 from advisor.catalog import Catalog
+from advisor.cost.assumptions import apply_cost_assumptions
 from advisor.errors import AdvisorError, DesignError, DocumentError, ExportError
 from advisor.evaluate import Evaluation
 from advisor.formats import writing
@@ -302,7 +303,7 @@ def _describe_deployment(
     documents = source.documents or _export_documents(design, source, catalog)
     return Deployment(
         design=design,
-        catalog=catalog,
+        catalog=apply_cost_assumptions(catalog, design.assumptions.cost),
         name=_find_cluster_name(design, documents),
         start=minor_version(design.kubernetes.version),
         end=end,
