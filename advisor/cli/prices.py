@@ -112,8 +112,9 @@ def refresh(
 ) -> int:
     """Download current prices from AWS and use them in all later estimates.
 
-    Reads list prices (pricing:GetProducts), Spot prices (ec2:DescribeSpotPriceHistory), Savings
-    Plans rates (savingsplans:DescribeSavingsPlansOfferingRates) and EKS versions
+    Reads list prices (pricing:GetProducts), Spot prices (ec2:DescribeSpotPriceHistory,
+    ec2:DescribeAvailabilityZones), Savings Plans rates
+    (savingsplans:DescribeSavingsPlansOfferingRates) and EKS versions
     (eks:DescribeClusterVersions, eks:DescribeAddonVersions) with your credentials. --bulk streams
     the public offer files instead; the EC2 file has about half a gigabyte per region.
 

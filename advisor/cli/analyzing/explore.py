@@ -42,8 +42,8 @@ if TYPE_CHECKING:
     multiple=True,
     metavar="SETTING",
     help=(
-        "Allow the alternatives to also change this setting. Use 'all' for every setting. "
-        "Repeatable."
+        "Allow the alternatives to also change this setting. Use 'all' for the settings that "
+        "can change on a running cluster. Repeatable."
     ),
 )
 @click.option(

@@ -52,8 +52,8 @@ from advisor.text import format_count
     "--new-cluster/--walk",
     default=None,
     help=(
-        "Plan a migration to a new cluster, or an in-place upgrade (default: whichever takes "
-        "less effort)."
+        "Plan a migration to a new cluster, or an in-place upgrade (default: chosen by the "
+        "number of versions and the effort)."
     ),
 )
 @click.option(

@@ -95,7 +95,7 @@ def _find_owners(file: VariablesFile, roots: Sequence[ModuleOutline]) -> list[Mo
         return shared, shared == len(folder), root.folder.name in words
 
     ranks = {root.folder: rank(root) for root in roots}
-    # A file in a root module's folder is or with its name is for it, whatever the others declare.
+    # A root module owns a file in its folder or with its name, whatever the others declare.
     enclosing = max((ranks[root.folder] for root in roots if ranks[root.folder][1]), default=None)
     candidates = [root for root in roots if root.variables & file.variables]
     best = max((ranks[root.folder] for root in candidates), default=None)
