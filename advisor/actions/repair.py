@@ -387,7 +387,8 @@ def _drop_unneeded_field_changes(
             continue
         groups = _group_identical_node_group_changes(each.changes, design)
         is_large = len(groups) > _MAX_SEPARATE_TRIALS
-        for alike in _group_changes_by_field(each.changes) if is_large else groups:
+        batches = _group_changes_by_field(each.changes) if is_large else groups
+        for alike in batches:
             if smaller := without(i, alike):
                 kept = smaller
                 continue

@@ -39,9 +39,10 @@ def list_addon_pods(design: Design, *, daemonsets_only: bool = False) -> tuple[A
         return last[1]
     reads: Reads = []
     entries, variables = load_entries(), build_variables(design, target, reads)
+    candidates = entries.names_with_daemonsets if daemonsets_only else entries.names_with_pods
     found = tuple(
         AddonPods(name, **pods)
-        for name in (entries.names_with_daemonsets if daemonsets_only else entries.names_with_pods)
+        for name in candidates
         if entries.is_selected(name, variables)
         for pods in entries.expand_key(name, "pods", variables) or ()
         if pods.get("daemonset") or not daemonsets_only

@@ -479,7 +479,8 @@ def to_cel_value(value: object) -> Plain:
         }
     if isinstance(value, tuple | list | set | frozenset):
         each_is_ordered = isinstance(value, tuple | list)
-        return [to_cel_value(each) for each in (value if each_is_ordered else sorted(value))]
+        items = value if each_is_ordered else sorted(value)
+        return [to_cel_value(each) for each in items]
     if isinstance(value, Decimal):
         return float(value)
     if isinstance(value, date):

@@ -151,7 +151,8 @@ class Rule:
         # The remedies for CloudFormation name EKS resources, which a self-managed stack lacks.
         if is_other_tool and tool == "cloudformation" and ANY in self.remedy:
             return self.remedy[ANY]
-        for key in (tool, ANY, platform) if is_other_tool else (tool, platform, ANY):
+        keys_by_priority = (tool, ANY, platform) if is_other_tool else (tool, platform, ANY)
+        for key in keys_by_priority:
             if key in self.remedy:
                 return self.remedy[key]
         return next(iter(self.remedy.values()))

@@ -114,7 +114,8 @@ def _copy_settings(source: NodePool, name: str, kind: PoolKind, **more: Any) -> 
 def _cover_every_family(purchase: Purchases) -> Purchases:
     """Return the Compute Savings Plans of the same terms, because a NodePool picks the family."""
     shares: dict[Purchase, int] = {}
-    for option, percent in purchase.items() if isinstance(purchase, dict) else [(purchase, 100)]:
+    given_shares = purchase if isinstance(purchase, dict) else {purchase: 100}
+    for option, percent in given_shares.items():
         plan = option
         if option != Purchase.ON_DEMAND:
             one_year = COMMITMENT_YEARS[option] == 1

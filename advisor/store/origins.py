@@ -67,7 +67,8 @@ def save_original_file(data: bytes, name: str, folder: Path, shared: Path) -> di
     origin = describe_origin(data, name)
     # The second copy only helps a design that is moved away from its own.
     has_second_copy = folder != shared and is_writable_folder(shared.parent)
-    for each in (folder, shared) if has_second_copy else (folder,):
+    folders = (folder, shared) if has_second_copy else (folder,)
+    for each in folders:
         path = each / origin["file"]
         try:
             path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)

@@ -53,7 +53,8 @@ def list_standalone_commands(stage: Stage, variables: Variables) -> Iterator[Upg
     procedure = Procedure(variables=variables)
     for step in stage.steps:
         is_whole = step.check or isinstance(step, Chain)
-        for each in [step] if is_whole else [Step("", [call]) for call in step.calls]:
+        parts = [step] if is_whole else [Step("", [call]) for call in step.calls]
+        for each in parts:
             definitions = list_definitions(procedure, list(list_calls([each])))
             lines = [line for line in list_step_lines(each) if isinstance(line, Command)]
             yield UpgradeCommand(" && ".join((*definitions, *lines)), where=stage.where)

@@ -64,7 +64,8 @@ def _walk_releases(template: Any) -> Iterator[tuple[str, list[str]]]:
     if isinstance(template, Mapping) and {"kubernetes", "version"} <= template.keys():
         yield str(template["version"]), template["kubernetes"]
     elif isinstance(template, Mapping | list):
-        for part in template.values() if isinstance(template, Mapping) else template:
+        parts = template.values() if isinstance(template, Mapping) else template
+        for part in parts:
             yield from _walk_releases(part)
 
 

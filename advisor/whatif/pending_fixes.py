@@ -61,7 +61,8 @@ def iter_node_fixes(found: Rescheduling, design: Design, catalog: Catalog) -> It
     groups = [t.group for t in model.templates if count_pods_per_node(stranded[0].pods, t)]
     tried = _MAX_GROUPS_TRIED if model.count_pods() <= _MAX_PODS_FOR_ALTERNATIVES else 0
     names = tuple(dict.fromkeys(each.name for each in stranded))
-    for preferred in groups if len(groups) <= tried else [""]:
+    preferences = groups if len(groups) <= tried else [""]
+    for preferred in preferences:
         find_pending = partial(_list_waiting_pods, model, found.loss)
         grown = grow_for_pending_pods(model, sizes, design, find_pending, preferred=preferred)
         if grown and grown != sizes:

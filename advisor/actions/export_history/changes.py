@@ -289,7 +289,8 @@ def _list_field_changes(before: Design, after: Design) -> Iterator[FieldChange]:
     old, new = ({pool.name for pool in design.nodes.pools} for design in (before, after))
     groups = {name: f"nodes.pools[{name}]" for name in sorted(old ^ new)}
     for name, path in groups.items():
-        yield FieldChange(path, *((_PRESENT, None) if name in old else (None, _PRESENT)))
+        presence = (_PRESENT, None) if name in old else (None, _PRESENT)
+        yield FieldChange(path, *presence)
     skipped = ("origin", *NOT_DEPLOYED)
     deployed = before.model_copy(update={name: getattr(after, name) for name in skipped})
     for change in starmap(FieldChange, paths.list_changed_fields(deployed, after)):

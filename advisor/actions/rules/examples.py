@@ -48,7 +48,8 @@ class RuleTestRunner:
 
     def run_all(self, rules: Sequence[Rule] | None = None) -> Iterator[RuleTestResult]:
         """Test ``rules``, by default every rule in the book."""
-        for rule in self._book.rules if rules is None else rules:
+        selected_rules = self._book.rules if rules is None else rules
+        for rule in selected_rules:
             yield self.run_rule_tests(rule, self._book.examples(rule.id))
 
     def run_rule_tests(self, rule: Rule, examples: Sequence[Example]) -> RuleTestResult:

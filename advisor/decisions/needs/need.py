@@ -153,7 +153,8 @@ class Need:
     def list_implied_settings(self, value: Any) -> dict[str, Value]:
         """Return what ``implies`` lists for a value, or for each value of a combination."""
         settings: dict[str, Value] = {}
-        for each in value if isinstance(value, list | tuple) else (value,):
+        given_values = value if isinstance(value, list | tuple) else (value,)
+        for each in given_values:
             if isinstance(each, str | bool):  # the design rejects any other answer later
                 settings |= self.implies.get(each, {})
         return settings

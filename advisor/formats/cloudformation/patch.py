@@ -271,7 +271,8 @@ class _ExportChangeApplier:
         stated = cluster.get("DependsOn") or []
         for name in new:
             if _is_control_plane_log_group(self._wanted[name]):
-                waits = [*([stated] if isinstance(stated, str) else stated), self._names[name]]
+                dependencies = [stated] if isinstance(stated, str) else stated
+                waits = [*dependencies, self._names[name]]
                 value = waits if stated else waits[0]
                 yield DocumentEdit(EditOperation.SET, (*place, "DependsOn"), value)
 

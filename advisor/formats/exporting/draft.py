@@ -169,7 +169,8 @@ def split_pool_into_groups(
     first = True
     for group in expand_pool(pool, design):
         stem = f"{pool.name}-{group.zones[0]}" if pool.group_per_zone else pool.name
-        for part in group.split_by_capacity_type() if halves else (group,):
+        parts = group.split_by_capacity_type() if halves else (group,)
+        for part in parts:
             if part.max:
                 name = f"{stem}-spot" if halves and part.spot_percent else stem
                 yield to_exported_group(part, reserve_name(name, taken), first=first)

@@ -345,9 +345,10 @@ class FileCheckRunner:
             known = {**facts, **values, "one_of": words}
             if "unless" in form and self._evaluate_expression(form["unless"], known):
                 continue
-            for value in (
-                self._evaluate_expression(form["each"], known) or () if "each" in form else (None,)
-            ):
+            repetitions: Iterable[Any] = (None,)
+            if "each" in form:
+                repetitions = self._evaluate_expression(form["each"], known) or ()
+            for value in repetitions:
                 if "each" in form:
                     known["value"] = value
                 if not when or self._evaluate_expression(when, known) is True:

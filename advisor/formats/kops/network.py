@@ -121,7 +121,8 @@ def _plan_kops_subnets(design: Design) -> tuple[KopsSubnet, ...]:
     planned = subnets(design)
     private = has_private_nodes(design)
     found: list[KopsSubnet] = []
-    for role_kind in ("Private", "Utility") if private else ("Public",):
+    subnet_types = ("Private", "Utility") if private else ("Public",)
+    for role_kind in subnet_types:
         for subnet in planned:
             if _get_kops_subnet_type(subnet, private) == role_kind:
                 found.append(_build_named_subnet(subnet, role_kind, found))

@@ -163,7 +163,8 @@ def _has_unknown_section(value: Any) -> bool:
 
 def _iter_paths(value: Any, above: FieldPath) -> Iterator[FieldPath]:
     if isinstance(value, dict | list):
-        for key, each in value.items() if isinstance(value, dict) else enumerate(value):
+        entries = value.items() if isinstance(value, dict) else enumerate(value)
+        for key, each in entries:
             yield (*above, key)
             yield from _iter_paths(each, (*above, key))
 

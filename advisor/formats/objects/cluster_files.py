@@ -134,11 +134,8 @@ def _iter_manifest(text: str) -> Iterator[Object]:
         parsed = json.loads(text) if text.startswith("[") else parse_embedded_yaml(text)
     except (DocumentError, ValueError, RecursionError):
         return
-    yield from (
-        each
-        for each in (parsed if isinstance(parsed, list) else [parsed])
-        if isinstance(each, dict)
-    )
+    documents = parsed if isinstance(parsed, list) else [parsed]
+    yield from (each for each in documents if isinstance(each, dict))
 
 
 def _is_function(value: Any) -> bool:

@@ -269,7 +269,8 @@ class _YamlObjects:
         for key, event in self._iter_entries(found, depth):
             value = self._build(event, depth + 1)
             if key == "<<":
-                for merged in value if isinstance(value, list) else [value]:
+                sources = value if isinstance(value, list) else [value]
+                for merged in sources:
                     found |= as_mapping(merged) | found
             else:
                 found[key] = value

@@ -178,7 +178,8 @@ def _iter_file_objects(
     data = data.decode("utf-8-sig", errors="replace").encode()
     is_json = name.lower().endswith(".json") or data.lstrip().startswith(b'{"')
     is_template = False
-    for line, document in [(0, data)] if is_json else split_documents(data):
+    documents = [(0, data)] if is_json else split_documents(data)
+    for line, document in documents:
         if b"\xc2\xa0" in document and b"apiVersion" in document and _PASTED_SPACE.search(document):
             builder.add_unread(name, PASTED_REASON)  # it would silently change a key
             continue

@@ -96,7 +96,8 @@ def _iter_selected_keys(value: Any) -> Iterator[str]:
     selector = get_mapping(value, "labelSelector")
     yield from get_mapping(selector, "matchLabels")
     yield from (as_text(each.get("key")) for each in get_mappings(selector, "matchExpressions"))
-    for each in value if isinstance(value, list) else as_mapping(value).values():
+    children = value if isinstance(value, list) else as_mapping(value).values()
+    for each in children:
         yield from _iter_selected_keys(each)
 
 

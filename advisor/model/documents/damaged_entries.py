@@ -78,7 +78,8 @@ def _find_damaged_places(origin: _Tree, groups: list[str]) -> Iterator[_Place]:
     strays = _list_stray_groups(origin, groups)
     for key, value in origin.items():
         if isinstance(value, list | dict) and type(value) is _COLLECTIONS.get(key):
-            for at, entry in value.items() if isinstance(value, dict) else enumerate(value):
+            entries = value.items() if isinstance(value, dict) else enumerate(value)
+            for at, entry in entries:
                 path = at if isinstance(value, dict) else entry
                 if not _is_sound(key, path, entry) or parse_group_name(str(path)) in strays:
                     yield key, at

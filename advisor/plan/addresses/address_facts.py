@@ -58,7 +58,8 @@ def _list_restricted_cidrs(design: Design, cidrs: Sequence[str]) -> list[str]:
 def build_subnet_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
     """Return the subnets with their free addresses, and the smallest VPC that can be divided."""
     rows = []
-    for subnet in subnets(design) if design.network.subnets else list_deployed_subnets(design):
+    counted_subnets = subnets(design) if design.network.subnets else list_deployed_subnets(design)
+    for subnet in counted_subnets:
         free = count_free_addresses(subnet.cidr, subnet.free_ips, catalog)
         rows.append(
             {"zone": subnet.zone, "role": subnet.role, "cidr": subnet.cidr, "free_ips": free}

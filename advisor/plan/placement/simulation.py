@@ -308,7 +308,8 @@ def grow_until_scheduled(
     ``running_only`` leaves out all checks but the hardest one for the running nodes.
     """
     checks = list_size_checks(design)
-    for size, peak, lose_zone in checks[:1] if running_only else checks:
+    due_checks = checks[:1] if running_only else checks
+    for size, peak, lose_zone in due_checks:
         model = build_scheduling_model(design, catalog, peak=peak)
         if isinstance(model, str):
             return design

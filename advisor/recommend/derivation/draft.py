@@ -262,7 +262,8 @@ class DraftBuilder:
         own, is_given = decisions.get_answer(question, design), question.path in self._given.values
         override = self._overrides.choices.get(question_id)
         obstacle, ruled_out = "", None
-        for choice in [override, *choices] if override else choices:
+        candidates = [override, *choices] if override else choices
+        for choice in candidates:
             answer = Answer(question, choice.value)
             if answer.holds_in(design):
                 self._choices[question_id] = name_obstacle(choice, ruled_out)

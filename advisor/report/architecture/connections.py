@@ -68,7 +68,8 @@ def _connect_api(design: Design, plan: Plan, parts: Mapping[str, Part]) -> Itera
         yield from _chain(Flow.API, *clients, model.API_BALANCER, api)
     elif parts[api].members:
         public = get_node_subnet_role(design, plan) == SubnetRole.PUBLIC
-        yield from _chain(Flow.API, *(_FROM_INTERNET if public else [model.PRIVATE_NETWORK]), api)
+        origin = _FROM_INTERNET if public else [model.PRIVATE_NETWORK]
+        yield from _chain(Flow.API, *origin, api)
     yield from (Connection(part.key, api, Flow.API) for part in parts.values() if part.node_groups)
 
 

@@ -48,7 +48,8 @@ def load_engine(app: App[Any], load: Callable[[], WizardContext], for_questions:
         outcome: WizardContext | Exception
         try:
             outcome = load()
-            for module in _QUESTION_MODULES if for_questions else _START_MODULES:
+            modules = _QUESTION_MODULES if for_questions else _START_MODULES
+            for module in modules:
                 import_module(module)
         except Exception as error:  # noqa: BLE001 - the app raises it again
             outcome = error

@@ -30,7 +30,8 @@ def render_address_plan(table: AddressTable, width: int, height: int) -> list[Co
         shortage = Content.styled(f"✖ {table.shortage}", ERROR)
     sentences = [text for text in (shortage, Content(table.capacity)) if text]
     lead: list[Content] = []
-    for text in sentences if height >= _HEIGHT_FOR_BOTH_SENTENCES else sentences[:1]:
+    shown_sentences = sentences if height >= _HEIGHT_FOR_BOTH_SENTENCES else sentences[:1]
+    for text in shown_sentences:
         lead += wrap_text(text, width, _MOST_SENTENCE_LINES)
     ranges = [Content.assemble((f"{row.purpose} ", MUTED), row.cidr) for row in table.ranges]
     head = fit_phrases(ranges, width, 2)

@@ -259,7 +259,8 @@ class RowPage(Horizontal):
         """Scroll by a page: the text and then the preview if they are too long, or the list."""
         is_in_text = self._about.has_more if direction > 0 else not self._source.scroll_y
         panes = (self._about, self._source) if is_in_text else (self._source, self._about)
-        for pane in panes if self.has_class("-reading") else (self._about,):
+        scrollable = panes if self.has_class("-reading") else (self._about,)
+        for pane in scrollable:
             if pane.max_scroll_y:
                 pane.scroll_relative(y=direction * max(1, pane.size.height - 1), animate=False)
                 return

@@ -148,7 +148,8 @@ def list_allowed_actions(value: Any) -> Iterator[str]:
     if isinstance(value, dict):
         if value.get("Effect") == "Allow" and "Action" in value:
             actions = value["Action"]
-            for action in actions if isinstance(actions, list) else [actions]:
+            action_list = actions if isinstance(actions, list) else [actions]
+            for action in action_list:
                 yield render_with_placeholders(action) or ""
             return
         for inner in value.values():

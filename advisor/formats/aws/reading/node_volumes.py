@@ -52,7 +52,8 @@ def find_volume_mapping(
 ) -> PropertyValue | None:
     """Return the mapping of ``device``, or the likeliest one for ``family`` if it is not known."""
     likeliest = (POD_DATA_DEVICES.get(family, ROOT_DEVICES[0]), *ROOT_DEVICES)
-    for name in (device,) if device else likeliest:
+    device_names = (device,) if device else likeliest
+    for name in device_names:
         for mapping in mappings:
             if mapping.get("DeviceName").nonempty_text() == name:
                 return mapping

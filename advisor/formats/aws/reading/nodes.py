@@ -60,7 +60,10 @@ def read_nodes(
     evidence = context.resources.evidence
     node_pools = read_node_pools(context, auto=auto)
     _infer_node_subnet_type(context, [*groups, *node_pools])
-    for pool in _merge_running_groups(groups) if evidence.is_running else merge_node_groups(groups):
+    merged_pools = (
+        _merge_running_groups(groups) if evidence.is_running else merge_node_groups(groups)
+    )
+    for pool in merged_pools:
         record_node_group(context, pool, taken)
     _read_fargate_profiles(context, taken)
     for pool in node_pools:

@@ -70,11 +70,11 @@ def _list_bottlerocket_settings(text: str) -> tuple[list[str], list[str]]:
 def _list_assignments(table: Any) -> list[str]:
     if not isinstance(table, dict):
         return []
-    return [
-        f"{key}={value}"
-        for key, values in table.items()
-        for value in (values if isinstance(values, list) else [values])
-    ]
+    pairs = []
+    for key, entry in table.items():
+        values = entry if isinstance(entry, list) else [entry]
+        pairs += [f"{key}={value}" for value in values]
+    return pairs
 
 
 def _parse_taint(text: str) -> dict[str, str] | None:

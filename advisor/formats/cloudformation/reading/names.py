@@ -38,7 +38,8 @@ def find_name_usages(document: Tree, number: int = 0) -> Iterator[NameUsage]:
 
 def _find_usages_in_attributes(tree: Tree, place: Place) -> Iterator[NameUsage]:
     before = tree.get("DependsOn")
-    for each in before if isinstance(before, list) else [before]:
+    old_items = before if isinstance(before, list) else [before]
+    for each in old_items:
         if isinstance(each, str):
             yield NameUsage(each, "resource", (*place, "DependsOn"))
     if isinstance(tree.get("Condition"), str):

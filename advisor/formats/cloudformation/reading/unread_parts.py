@@ -52,7 +52,8 @@ def _build_unread_warning(place: Place, message: str, remedy: str) -> Diagnostic
 
 def _report_macros(document: Tree, number: int) -> Iterator[Diagnostic]:
     stated = document.get("Transform")
-    for each in stated if isinstance(stated, list) else [stated]:
+    items = stated if isinstance(stated, list) else [stated]
+    for each in items:
         name = each.get("Name") if isinstance(each, dict) else each
         if isinstance(name, str) and name not in _HARMLESS:
             yield _build_unread_warning(

@@ -411,7 +411,8 @@ def find_bottlerocket_kubernetes_settings(config: DecodedClusterConfig) -> Itera
         stated: Any = found["kubernetes"]
         dns = group.tree.get("clusterDNS") or ""
         said = {"label": group.label, "managed": group.managed, "clusterDNS": dns}
-        for key in stated if isinstance(stated, dict) else ("",):
+        keys = stated if isinstance(stated, dict) else ("",)
+        for key in keys:
             field = _BOTTLEROCKET_GROUP_FIELDS.get(key, "")
             yield (
                 place,

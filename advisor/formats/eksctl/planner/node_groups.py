@@ -154,9 +154,10 @@ class NodeGroupPlanner:
         """eksctl drains the group first. One that was rolled back has only its stack."""
         delete = [self._cluster.call_eksctl("delete nodegroup", "--name", name, "--wait", *options)]
         has_volumes = select_exported_groups([name], self._history.list_current(WITH_VOLUMES))
+        deletion = ask_around_erasing(name, delete) if has_volumes else delete
         return Step(
             f"Drain and delete node group {name}",
-            [*wait, *(ask_around_erasing(name, delete) if has_volumes else delete)],
+            [*wait, *deletion],
             format_command("eksctl", "delete", "nodegroup", "--name", name),
             check=look_for_stack(f"nodegroup-{name}"),
             deletes=Resource(NODE_GROUP, name),

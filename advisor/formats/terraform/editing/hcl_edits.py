@@ -245,9 +245,10 @@ class HclSource:
         names = {each: get_source_text(each.children[0]) for each in run} | {entry: new_name}
         is_aligned = len({each.children[1].start_point.column for each in run}) == 1
         width = max(map(len, names.values())) if is_aligned else 0
+        realigned = run if is_aligned else [entry]
         edits = (
             self._edit(each.start_byte, each.children[1].start_byte, f"{names[each]:<{width}} ")
-            for each in (run if is_aligned else [entry])
+            for each in realigned
         )
         return [e for e in edits if e.text.encode() != self._data[e.spot.start : e.spot.end]]
 

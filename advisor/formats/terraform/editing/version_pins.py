@@ -78,7 +78,8 @@ class Configuration:
         if not isinstance(value, dict | list):
             yield place, value
             return
-        for key in value if isinstance(value, dict) else range(len(value)):
+        keys = value if isinstance(value, dict) else range(len(value))
+        for key in keys:
             yield from self.walk(*place, key)
 
     def ignores_changes(self, pin: Pin) -> bool:

@@ -169,7 +169,8 @@ def _render_block_body(body: Mapping[str, Any], depth: int) -> Iterator[_Line]:
         value, why = split_value_and_comment(value)
         if value is None:
             continue
-        for each in value if isinstance(value, list) and _are_all_blocks(value) else [value]:
+        items = value if isinstance(value, list) and _are_all_blocks(value) else [value]
+        for each in items:
             if isinstance(each, NestedBlock):
                 kind = "block"
             else:

@@ -72,9 +72,10 @@ def _fold_role_policies(
         if role.address not in resources:
             continue
         listed = role.values.get("managed_policy_arns") or []
+        listed_arns = listed if isinstance(listed, list) else [listed]
         attached = [
             *arns.get(role.address, ()),
-            *(listed if isinstance(listed, list) else [listed]),
+            *listed_arns,
         ]
         if attached or may_have_more:
             # A role without attachments in these files may get them elsewhere.

@@ -60,7 +60,8 @@ class _ConnectionFolder:
         for name, listed in _ENDPOINT_LISTS.items():
             inline = self._read(endpoint, f"{name}_ids") or []
             linked = self.list_linked(endpoint, f"{_ENDPOINT}_{name}_association", f"{name}_id")
-            ids = [*(inline if isinstance(inline, list) else [inline]), *linked]
+            inline_ids = inline if isinstance(inline, list) else [inline]
+            ids = [*inline_ids, *linked]
             properties[listed] = [self._resolve(each, f"aws_{name}") for each in ids]
         switches = self.list_linked(endpoint, _PRIVATE_DNS, "private_dns_enabled")
         dns = switches[0] if switches else self._read(endpoint, "private_dns_enabled")

@@ -47,9 +47,10 @@ class _OwnershipResolver:
             value = value.get(key) if isinstance(value, dict) else None
         kind = REFERENCE_ARGUMENTS[path[-1]]
         known = self._references
+        references = value if isinstance(value, list) else [value]
         found = {
             each.resource if isinstance(each, ResourceReference) else known.find_by_id(each, kind)
-            for each in (value if isinstance(value, list) else [value])
+            for each in references
         } - {None}
         behind = found or self._references.find_referenced_resources(address, *path)
         targets = (self._instances.get(str(each)) for each in behind)

@@ -191,7 +191,8 @@ def mark_unknown_fields(record: DesignRecorder, document: Tree) -> None:
     marks: dict[str, list[Uncertainty]] = {}
     for each in (*document.get("uncertain", ()), *_list_unknown_arguments(document["Resources"])):
         for field in _find_dependent_fields(each):
-            for pool in pools.get(each.address, ()) if "{pool}" in field else ("",):
+            affected_pools = pools.get(each.address, ()) if "{pool}" in field else ("",)
+            for pool in affected_pools:
                 marks.setdefault(field.format(pool=pool), []).append(each)
     unmatched = dict(marks)
     for i, reading in enumerate(record.readings):
@@ -222,15 +223,13 @@ def _find_marked_path(path: str, marks: Mapping[str, Any]) -> str | None:
 
 
 def _assume(reading: ImportedField, causes: list[Uncertainty], reason: str = "") -> ImportedField:
-    depends_on = dict.fromkeys(
-        name
-        for each in causes
-        for name in (
-            each.value.depends_on
-            if isinstance(each.value, UnknownArgument)
-            else [f"{each.address}.{each.argument}"]
-        )
-    )
+    inputs: list[str] = []
+    for each in causes:
+        if isinstance(each.value, UnknownArgument):
+            inputs += each.value.depends_on
+        else:
+            inputs.append(f"{each.address}.{each.argument}")
+    depends_on = dict.fromkeys(inputs)
     return replace(
         reading,
         how=ValueOrigin.ASSUMED,

@@ -158,7 +158,8 @@ class TerraformNetwork:
     def egress_dependencies(self) -> list[HclExpression]:
         """Return the routes or endpoints that must exist before a node can reach AWS."""
         inside = has_private_nodes(self.design)
-        roles = {str(role) for role in (PRIVATE_SUBNET_ROLES if inside else (SubnetRole.PUBLIC,))}
+        node_roles = PRIVATE_SUBNET_ROLES if inside else (SubnetRole.PUBLIC,)
+        roles = {str(role) for role in node_roles}
         made = [each.labels for each in self.blocks if each.kind == "resource"]
         start = "private" if inside else "public"
         routes = [name for kind, name in made if kind == "aws_route" and name.startswith(start)]
