@@ -13,10 +13,14 @@ import pytest
 import yaml
 
 from advisor import __version__
+from advisor.actions.export.folder import write_export_directory
+from advisor.actions.export_history.target_design import convert_node_groups_to_tool
 from advisor.catalog.snapshot import bundled
 from advisor.decisions.conditions import STACK_GAPS
 from advisor.errors import ExportError
 from advisor.formats.cloudformation import self_managed
+from advisor.formats.cloudformation.self_managed.access import list_api_cidrs
+from advisor.formats.cloudformation.self_managed.operator_scripts import render_operator_scripts
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design
@@ -521,3 +525,30 @@ def test_a_retry_ends(tmp_path: Path) -> None:
     wc -l <{counter}
     """
     assert run(script).strip() == "2"
+
+
+def test_the_operator_scripts_stop_at_an_error_and_have_their_usage_where_they_read_it():
+    replacement, restore = render_operator_scripts(load("ha-kops"))
+    assert replacement.text.splitlines()[2].startswith("# Usage:")
+    assert all("\nset -euo pipefail\n" in script.text for script in (replacement, restore))
+
+
+def test_a_public_api_without_a_load_balancer_admits_the_public_cidrs():
+    office = "203.0.113.0/24"
+    changes = {
+        "control_plane.api_load_balancer": "none",
+        "network.node_subnets": "public",
+        "control_plane.endpoint.public_cidrs": [office],
+    }
+    assert office in list_api_cidrs(designed("dev", changes))
+
+
+def test_the_notes_say_what_was_not_checked(tmp_path):
+    write_export_directory(exported("dev"), tmp_path)
+    assert any("Not checked (requires AWS)" in page.read_text() for page in tmp_path.glob("*.md"))
+
+
+def test_the_node_groups_of_a_kops_design_are_read_as_self_managed():
+    design = designed("ha-kops", {"provisioner.tool": "cloudformation"})
+    pools = convert_node_groups_to_tool(design).nodes.pools
+    assert {pool.kind for pool in pools} == {"self-managed"}
