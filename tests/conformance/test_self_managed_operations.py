@@ -325,7 +325,9 @@ def test_a_replacement_keeps_the_stored_version_of_an_upgrade_and_can_update_kub
     assert run.code == 0, run.output
     assert node not in account.list_nodes("ControlPlane")
     assert "kubernetesVersion: v1.35" in read_config_map(folder, "kubeadm-config")
-    assert "mode: ipvs" not in read_config_map(folder, "kube-proxy")
-    for command in re.findall(r"(?:kubeadm|kubectl) .*kube-proxy[^\r\n]*", run.output):
-        account.list_nodes("ControlPlane")[0].run(command)
+    assert "kube-proxy" not in folder.instances.kubectl("-n", "kube-system", "get", "configmaps")
+    (printed,) = re.findall(
+        r"kubeadm init phase addon.*?daemonset/kube-proxy", run.output, re.DOTALL
+    )
+    account.list_nodes("ControlPlane")[0].run(printed)
     assert "mode: ipvs" in read_config_map(folder, "kube-proxy")
