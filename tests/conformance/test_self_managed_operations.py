@@ -283,7 +283,9 @@ def test_a_local_volume_and_a_disruption_budget_keep_their_worker(folder, accoun
     instances.kubectl("delete", "poddisruptionbudget", "db")
 
 
-def test_a_whole_replacement_keeps_the_quorum_and_every_acknowledged_write(folder, account):
+def test_a_whole_replacement_keeps_the_quorum_and_every_acknowledged_write(
+    folder, account, monkeypatch
+):
     # The new control plane nodes also have to create a key, although the cluster exists.
     folder.edit({"security.secrets_encryption": True})
     folder.account.publish_ami()
@@ -299,7 +301,7 @@ def test_a_whole_replacement_keeps_the_quorum_and_every_acknowledged_write(folde
             if account.list_nodes("ControlPlane"):
                 writer.wait_for_write()
 
-        folder.instances.while_terminated = require_write
+        monkeypatch.setattr(folder.instances, "while_terminated", require_write)
         is_redundant = folder.design.control_plane.count > 1
         run = folder.run("./apply.sh --yes", *["yes"] * (1 if is_redundant else 2))
         assert run.code == 0, run.output
