@@ -19,6 +19,7 @@ from tests.support.tables import named_cases
         "a name of two words": ("Session Manager works.", "Session Manager works."),
         "its first word alone": ("Cluster upgrade", "cluster upgrade"),
         "only a name": ("Karpenter", "Karpenter"),
+        "Kubernetes": ("Kubernetes version", "Kubernetes version"),
         "an add-on": ("Cluster Autoscaler adds nodes", "Cluster Autoscaler adds nodes"),
         "capitals inside": ("NodePool limits", "NodePool limits"),
     },
