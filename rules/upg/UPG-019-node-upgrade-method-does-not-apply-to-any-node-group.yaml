@@ -19,8 +19,7 @@ why: >-
   versions.
 remedy:
   kops: >-
-    Run `kops rolling-update cluster` (`kops reconcile cluster` in version 1.31 and later) in your
-    pipeline (design: `upgrades.nodes: rolling-update`).
+    Run `kops rolling-update cluster` in your pipeline (design: `upgrades.nodes: rolling-update`).
   capa: >-
     Create a new AWSMachineTemplate for each version so that the MachineDeployments roll (design:
     `upgrades.nodes: rolling-update`).

@@ -144,6 +144,7 @@ def test_kops_rolls_only_the_groups_without_local_disks(run, version):
     assert rolls
     assert all("--instance-group" in line and not re.search(r"\bdb\b", line) for line in rolls)
     assert name in rolls[-1]
+    assert not any("--prune" in line.partition("#")[0] for line in commands)
 
 
 def test_a_step_that_moves_another_cluster_is_not_written(run):

@@ -10,7 +10,7 @@ import yaml
 
 from tests.cli.conftest import DESIGN, Run
 from tests.support.running_clusters import EKS_1_31, KOPS_1_30
-from tests.support.step_scripts import read_scripts
+from tests.support.step_scripts import find_scripts, read_scripts
 from tests.unit.formats.kube_aws.test_import import CLUSTER as KUBE_AWS
 
 
@@ -34,11 +34,14 @@ def test_the_plan_of_a_kops_cluster(run: Run, files: Path) -> None:
         "Kubernetes 1.30 has had no upstream patches since 2025-07-15 (17 months)",
         "44 hours of work, against 40 for a new cluster",
         "clusterAutoscaler.image",
-        "kops reconcile cluster --name web.example.com",
+        "kops rolling-update cluster --yes",
         "this rolling update installs 3.5.35.",
         "At one step per week, the upgrade finishes on 2027-02-05.",
     ):
         assert said in flat, said
+    script = find_scripts(done.out)[0].read_text()
+    assert "kops rolling-update cluster --name web.example.com" in script
+    assert "kops reconcile" not in flat + script
 
 
 @pytest.mark.slow
@@ -99,11 +102,11 @@ def test_one_step_is_made_in_place_and_the_next_plan_begins_there(run: Run, file
 def test_all_steps_go_into_a_folder_with_a_readme(run: Run, files: Path) -> None:
     assert run("upgrade", "kops.yaml", "-o", "way").code == 0
     names = sorted(each.name for each in (files / "way").iterdir())
-    assert names[:2] == [".k8s-advisor-files", "01-1.31.yaml"]
+    assert names[:3] == [".k8s-advisor-files", "01-1.31.sh", "01-1.31.yaml"]
     assert "04-stop-1.33.yaml" in names
     readme = (files / "way" / "README.md").read_text()
     assert all(
-        f"kops replace -f {n}" in readme for n in names if n[0].isdigit() and "stop" not in n
+        f"kops replace -f {n}" in readme for n in names if n.endswith(".yaml") and "stop" not in n
     )
 
 

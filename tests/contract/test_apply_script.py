@@ -36,7 +36,8 @@ EDIT = {
     "observability.log_retention_days": 14,
 }
 CONVERGING = re.compile(
-    r"\S+\.sh|kops (replace|reconcile)|aws cloudformation deploy.*--no-execute|tofu apply"
+    r"\S+\.sh|kops (replace|update|rolling-update(?!.*--force))"
+    r"|aws cloudformation deploy.*--no-execute|tofu apply"
 )
 """The calls that compare for themselves."""
 RECEIPTS = re.compile(r"kubectl .*/kubeconfig .* apply ")
@@ -169,7 +170,7 @@ def add_by_hand(folder, group, role):
     account, name = folder.account, folder.design.name
     account.node_groups[group] = NodeGroup(1, 1, 1)
     if folder.target == "kops":
-        spec = {"minSize": 1, "maxSize": 1}
+        spec = {"role": "Node", "minSize": 1, "maxSize": 1}
         account.cluster.groups[group] = account.cluster.running_groups[group] = spec
         return
     account.create_entry(role, {})

@@ -79,7 +79,7 @@ def list_blocks(name, text, old, new):
             "maxSize: 6",
             "maxSize: 9",
             "replace -f 'my file.yaml' --state s3://acme-state",
-            "reconcile cluster --name ha-kops",
+            "rolling-update cluster --name ha-kops",
         ),
         ("capa", 'size: "6"', 'size: "9"', "json -f 'my file.yaml'", "describe cluster ha-kops"),
         (

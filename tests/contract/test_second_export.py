@@ -70,7 +70,7 @@ APPLY_COMMANDS = {
     "cloudformation": ["aws cloudformation deploy .*{file}"],
     "terraform": ["tofu plan", "tofu apply"],
     "capa": ["kubectl apply -f", "{file}"],
-    "kops": ["kops replace -f {file} --force", "kops reconcile cluster .*--yes"],
+    "kops": ["kops replace -f {file} --force", "kops rolling-update cluster .*--yes"],
     "kubeadm": ["kubeadm init phase control-plane all", "kubeadm init phase upload-config"],
 }
 EKSCTL_COMMANDS = {

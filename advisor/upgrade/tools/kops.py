@@ -107,8 +107,13 @@ class KopsUpgrade(ToolUpgrade):
         if new_load_balancer:
             parts = list(self._move_to_nlb(release))
             yield Step("Move the API to an NLB", parts, "kops update cluster --yes")
-        yield self._apply(release, "rolls the control plane, then the nodes")
+        yield self._apply(release, "rolls the nodes, after the control plane")
         why = "must pass before the next step"
+        if release >= FIRST_WITH_PRUNE and self.disk_losses:
+            (prune,) = cluster.prune().calls
+            why += f"; once the groups with local disks are replaced, run {prune.format()}"
+        elif release >= FIRST_WITH_PRUNE:
+            yield cluster.prune()
         if has_leftover := new_load_balancer and release < FIRST_WITH_PRUNE:
             why += "; then delete the Classic Load Balancer"
         yield explain_step(cluster.validate(10), why, is_warning=has_leftover)
@@ -135,10 +140,9 @@ class KopsUpgrade(ToolUpgrade):
 
     def _apply(self, release: tuple[int, int], why: str) -> Step:
         groups = self._select_groups_without_data()
-        step, roll = self._cluster.apply(release, groups), self._cluster.roll(groups)
         if groups:
             why += ", but leaves out the groups with local disks"
-        return explain_step(step, why, main=roll if roll in step.calls else None)
+        return explain_step(self._cluster.apply(release, groups), why)
 
     def list_erased_groups(self) -> list[str]:
         return []  # without their names, the commands ask for the other groups

@@ -47,6 +47,8 @@ class KopsCluster:
     secrets: set[str] = field(default_factory=set)
     deployed: dict[str, Any] | None = None
     running_groups: dict[str, Any] = field(default_factory=dict)
+    blocked_groups: set[str] = field(default_factory=set)
+    """The groups with a pod whose PodDisruptionBudget allows no eviction."""
 
     @property
     def is_public(self) -> bool:
@@ -186,7 +188,8 @@ class FakeKops:
     def reconcile_cluster(self, names: list[str], flags: Flags, call: Call) -> None:
         self.update_cluster(names, flags, call)
         if "--yes" in flags:
-            self.rolling_update_cluster(names, flags, call)
+            cluster = self._account.require_api()
+            cluster.running_groups |= cluster.groups  # it ignores a failed drain
 
     def rolling_update_cluster(self, names: list[str], flags: Flags, call: Call) -> str:
         cluster = self._account.require_api()  # kops issues its own credentials for this
@@ -196,12 +199,15 @@ class FakeKops:
         if roles := flags.get("--instance-group-roles"):
             is_for_workers = roles == ["node"]
             chosen = [n for n in chosen if (cluster.groups[n]["role"] == "Node") == is_for_workers]
-        wanted = {name: cluster.groups[name] for name in chosen}
-        if cluster.running_groups | wanted == cluster.running_groups:
+        outdated = {n for n in chosen if cluster.running_groups.get(n) != cluster.groups[n]}
+        if not outdated:
             return "No rolling-update required.\n"
         if "--yes" not in flags:
             return "Must specify --yes to rolling-update.\n"
-        cluster.running_groups |= wanted
+        for name in outdated - cluster.blocked_groups:
+            cluster.running_groups[name] = cluster.groups[name]
+        if blocked := outdated & cluster.blocked_groups:
+            raise ToolError(f'Error: failed to drain node "i-{min(blocked)}-0"')
         return ""
 
     def validate_cluster(self, names: list[str], flags: Flags, call: Call) -> None:

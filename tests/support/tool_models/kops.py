@@ -22,7 +22,7 @@ _OLDEST_KUBERNETES = {
     36: 31,
     37: 32,
 }
-_RECONCILE_FROM, _HYBRID_GOSSIP, _DROPS_LEGACY = 31, 36, 37
+_UPDATES_BY_ROLE, _HYBRID_GOSSIP, _DROPS_LEGACY = 31, 36, 37
 _UNSUPPORTED_IMAGE = re.compile("focal|amzn2")
 
 
@@ -71,20 +71,17 @@ class Kops:
             case "replace":
                 self._load(flags["-f"])
                 self._validate()
-            case "update cluster" | "reconcile cluster" | "rolling-update cluster" if (
-                "--yes" not in flags
-            ):
+            case "update cluster" | "rolling-update cluster" if "--yes" not in flags:
                 self._validate()
+            case "update cluster" if "--instance-group-roles" in flags:
+                require(self.release >= _UPDATES_BY_ROLE, "unknown flag: --instance-group-roles")
+                self._update(is_for_workers=False)
             case "update cluster":
-                require(self._minor < _RECONCILE_FROM or self._minor in self._running.values(),
+                require(self._minor < _UPDATES_BY_ROLE or self._minor in self._running.values(),
                         "new nodes would be newer than the API server")  # fmt: skip
-                self._update()
+                self._update(is_for_workers=True)
             case "rolling-update cluster":
                 self._roll(flags.get("--instance-group-roles"), cloud_only="--cloudonly" in flags)
-            case "reconcile cluster":
-                require(self.release >= _RECONCILE_FROM, "unknown command reconcile")
-                self._update()
-                self._roll(None, cloud_only=False)
             case "export kubeconfig":
                 self._kubeconfig_works = True
             case "validate cluster":
@@ -102,7 +99,7 @@ class Kops:
             images = " ".join(each["image"] for each in self._groups.values())
             require(not _UNSUPPORTED_IMAGE.search(images), "unsupported distribution")
 
-    def _update(self) -> None:
+    def _update(self, *, is_for_workers: bool) -> None:
         self._validate()
         require(self._minor - min(self._running.values()) <= 1, "skips a minor version")
         if self._gossip and not self._wants_gossip:
@@ -112,7 +109,9 @@ class Kops:
             # Without a hosted zone, clients use the load balancer's name, which has changed.
             self._certificate_matches = not self.name.endswith(".k8s.local")
         self._gossip, self._classic = self._wants_gossip, self._wants_classic
-        self._templates = dict.fromkeys(self._groups, self._minor)
+        for name, group in self._groups.items():
+            if is_for_workers or group["role"] == "Master":
+                self._templates[name] = self._minor
         self._last_release = self.release
 
     def _roll(self, role: str | None, *, cloud_only: bool) -> None:

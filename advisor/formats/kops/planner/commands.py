@@ -1,4 +1,4 @@
-"""The kops commands that apply manifests (1.37: cmd/kops/replace.go and reconcile_cluster.go)."""
+"""The kops commands that apply manifests (1.37: cmd/kops)."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from advisor.model.design import Design
 
 KOPS: Final = Library("advisor.formats.kops.planner", "kops.sh", (CAPACITY,))
 FIRST_WITH_PRUNE: Final = (1, 29)
-FIRST_WITH_RECONCILE: Final = (1, 31)
+_FIRST_WITH_UPDATE_BY_ROLE: Final = (1, 31)
 KEEP_AMIS: Final = "Keep the running AMIs"
 
 
@@ -71,31 +71,28 @@ class KopsCluster(NamedTuple):
         return self.call("rolling-update cluster", *only, "--yes")
 
     def apply(self, release: tuple[int, int], groups: Word = "") -> Step:
-        """Return the step that updates AWS, and then runs ``roll`` or its equivalent."""
-        reconciles = release >= FIRST_WITH_RECONCILE and not groups
-        main = f"kops {'reconcile' if reconciles else 'rolling-update'} cluster --yes"
-        title = "Update AWS and replace the outdated instances"
-        return Step(title, self._list_updates(release, groups), main)
+        """Return the step that updates AWS and runs ``roll``, for the control plane first.
 
-    def _list_updates(self, release: tuple[int, int], groups: Word) -> list[Call]:
-        update, roll = self.call("update cluster", "--yes"), self.roll(groups)
-        if release < FIRST_WITH_PRUNE:
-            return [update, roll]
-        if release < FIRST_WITH_RECONCILE:
-            return [update, roll, update.extend("--prune")]
-        if not groups:
+        ``kops reconcile`` does this in one command, but it terminates a node whose drain has
+        failed, and no option changes that. ``kops rolling-update`` keeps the node and fails.
+        """
+        calls = []
+        if release >= _FIRST_WITH_UPDATE_BY_ROLE:
             # Otherwise, autoscaled nodes could start with a kubelet newer than the API server.
-            return [self.call("reconcile cluster", "--yes")]
-        # kops reconcile cannot leave out a group. These are its stages.
-        roles = ("--instance-group-roles", "control-plane,apiserver", "--yes")
-        first = [self.call("update cluster", *roles), self.call("rolling-update cluster", *roles)]
-        return [*first, update, roll]
+            options = ("--instance-group-roles", "control-plane,apiserver", "--yes")
+            calls.append(self.call("update cluster", *options))
+            calls.append(self.call("rolling-update cluster", *options))
+        calls += [self.call("update cluster", "--yes"), self.roll(groups)]
+        title = "Update AWS and replace the outdated instances"
+        return Step(title, calls, "kops rolling-update cluster --yes")
 
     def prune(self) -> Step:
-        """Return the last stage of ``kops reconcile``, which must follow every rolling update."""
+        """Return the step that deletes what only the old instances used. They must all be gone."""
         call = self.call("update cluster", "--yes", "--prune")
         return Step(
-            "Delete the replaced AWS resources", [call], "kops update cluster --yes --prune"
+            "Delete old AWS resources and security group rules",
+            [call],
+            "kops update cluster --yes --prune",
         )
 
     def validate(self, minutes: int = 15) -> Step:

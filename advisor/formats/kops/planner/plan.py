@@ -27,7 +27,7 @@ from advisor.formats.kops.planner.access import (
     require_private_server,
     restore_api_access,
 )
-from advisor.formats.kops.planner.commands import FIRST_WITH_RECONCILE, KOPS
+from advisor.formats.kops.planner.commands import FIRST_WITH_PRUNE, KOPS
 from advisor.formats.kops.planner.group_removal import remove_instance_groups
 from advisor.formats.kops.planner.keys import store_missing_keys
 from advisor.formats.kops.planner.rolling_updates import force_rolls, roll_one_at_a_time
@@ -41,8 +41,8 @@ from advisor.versions import parse_major_minor
 _INSTALL_CRDS: Final = "Install the Gateway API CRDs"
 _REVIEW_PREVIEW: Final = Prose(
     "Review that preview. kops then replaces the outdated instances, the control plane first and "
-    "one instance group at a time. It drains each node, and stops if the cluster does not "
-    "validate:",
+    "one instance group at a time. It drains each node, and fails if a drain fails or the cluster "
+    "does not validate:",
     Consent.REVIEW,
 )
 _REVIEW_RESUMPTION: Final = Prose(
@@ -61,9 +61,7 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
     protected = _list_protected_groups(state, history)
     paused = [name for name in groups if name in erased or name in protected]
     others = ",".join(name for name in groups if name not in paused) if erased or protected else ""
-    last_stages = list(roll_one_at_a_time(cluster, [name for name in paused if name not in erased]))
-    if others and parse_major_minor(state.draft.kops) >= FIRST_WITH_RECONCILE:
-        last_stages.append(cluster.prune())
+    last_rolls = roll_one_at_a_time(cluster, [name for name in paused if name not in erased])
     apply = list(state.set_up)
     if track_closing(design, history):
         apply.append(require_private_server(cluster))
@@ -75,7 +73,7 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
         *(replace(step, phase=Phase.CHANGE) for step in _update_cluster(state, others, history)),
         *delete_retired_mappings(state.documents, history),
         *roll_one_at_a_time(cluster, erased),
-        *(replace(step, phase=Phase.CHANGE) for step in last_stages),
+        *(replace(step, phase=Phase.CHANGE) for step in last_rolls),
     ]
     removals = remove_instance_groups(
         cluster,
@@ -96,7 +94,7 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
         )
     return ChangePlan(
         apply,
-        [*removals, *force_rolls(state, history), replace(cluster.validate(), phase=Phase.CHANGE)],
+        [*removals, *force_rolls(state, history), *_finish_change(state)],
         notes=notes,
         asks_before_erasing=not track_pod_addresses(design, history),
         variables={
@@ -145,6 +143,13 @@ def _update_cluster(state: ClusterState, groups: str, history: History) -> Itera
     yield cluster.preview()
     update = cluster.apply(parse_major_minor(state.draft.kops), groups)
     yield replace(update, parts=[_REVIEW_PREVIEW, *update.parts], connects=not needs_crds)
+
+
+def _finish_change(state: ClusterState) -> Iterator[Step]:
+    """Yield the last steps. The prune also takes deleted groups out of the autoscaler's flags."""
+    if parse_major_minor(state.draft.kops) >= FIRST_WITH_PRUNE:
+        yield replace(state.cluster.prune(), phase=Phase.CHANGE)
+    yield replace(state.cluster.validate(), phase=Phase.CHANGE)
 
 
 def _describe_kept_nodes(before: Design | None, after: Design) -> Iterator[Notice]:

@@ -1,4 +1,4 @@
-"""The rolling updates that ``kops reconcile`` would omit, or would run without a pause."""
+"""The rolling updates that the main one would omit, or would run without a pause."""
 
 from __future__ import annotations
 

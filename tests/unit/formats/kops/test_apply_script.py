@@ -51,6 +51,22 @@ def test_old_groups_are_replaced_together_and_one_that_the_team_made_again_is_no
     assert live[own].desired == 50
 
 
+def test_a_blocked_drain_keeps_the_node_and_the_next_run_resumes(tmp_path):
+    folder = create(tmp_path)
+    cluster, protected = folder.account.cluster, "workers-eu-central-1b"
+    old_spec = cluster.running_groups[protected]
+    cluster.blocked_groups.add(protected)
+    folder.edit({f"{WORKERS}.instance_types": ["m7i.4xlarge"]})
+    stopped = folder.run("./apply.sh --yes")
+    assert cluster.running_groups[protected] == old_spec
+    assert (stopped.code, stopped.find("--prune")) == (1, [])
+    assert "failed to drain node" in stopped.output
+
+    cluster.blocked_groups.clear()
+    assert folder.apply().find("--prune")
+    assert cluster.running_groups[protected]["machineType"] == "m7i.4xlarge"
+
+
 def test_a_lost_key_is_not_replaced_by_a_second_one(tmp_path):
     folder = create(tmp_path, {"security.secrets_encryption": False})
     folder.edit({"security.secrets_encryption": True})
@@ -79,7 +95,7 @@ def test_the_gateway_crds_do_not_block_an_edit_that_restores_access(tmp_path):
     cluster.deployed = cluster.deployed | {"kubernetesApiAccess": ["198.51.100.0/24"]}
     run = folder.run("./apply.sh --yes", "yes", "yes")
     assert run.code == 0, run.output
-    assert run.find("gateway-api-crds")[0] < run.find("kops reconcile")[0]
+    assert run.find("gateway-api-crds")[0] < run.find("--instance-group-roles")[0]
 
 
 def test_outdated_nodes_with_local_volumes_always_need_a_person(tmp_path):

@@ -79,14 +79,18 @@ def test_manifests_that_choose_a_key_pair_need_no_ssh_key(name):
 def test_an_edit_binds_a_new_role_after_the_update():
     roles = {"identity.authentication": "iam", "identity.roles": [grant(AUDITORS, "view", "shop")]}
     commands = [step.command for step in plan_edit({}, roles)]
-    assert commands[-4:-1] == ["kops reconcile cluster --yes", "kubectl create", "kubectl apply"]
+    assert commands[-5:-2] == [
+        "kops rolling-update cluster --yes",
+        "kubectl create",
+        "kubectl apply",
+    ]
 
 
 @pytest.mark.parametrize(
     ("change", "phase", "command"),
     [
         ({}, Phase.CREATION, "kops validate cluster"),
-        ({}, Phase.CHANGE, "kops reconcile cluster --yes"),
+        ({}, Phase.CHANGE, "kops rolling-update cluster --yes"),
         (GATEWAY, Phase.CREATION, "kops validate cluster"),
         (GATEWAY, Phase.CHANGE, "kops update cluster --phase security"),
     ],
@@ -181,9 +185,34 @@ def test_the_identity_mappings_past_the_end_of_the_list_are_deleted(before, afte
     assert [step.calls[0].words[1::2] for step in steps] == [("delete", name) for name in names]
 
 
-@pytest.mark.parametrize(("release", "main"), [((1, 30), "rolling-update"), ((1, 31), "reconcile")])
-def test_the_main_command_follows_the_kops_release(release, main):
-    assert CLUSTER.apply(release).command == f"kops {main} cluster --yes"
+@pytest.mark.parametrize(
+    ("release", "scopes"),
+    [((1, 30), [""]), ((1, 31), [" --instance-group-roles control-plane,apiserver", ""])],
+)
+def test_the_main_command_follows_the_kops_release(release, scopes):
+    step = CLUSTER.apply(release)
+    assert step.command == "kops rolling-update cluster --yes"
+    assert [call.format() for call in step.calls] == [
+        f"kops {command} cluster --name shop{scope} --yes"
+        for scope in scopes
+        for command in ("update", "rolling-update")
+    ]
+
+
+@pytest.mark.parametrize(("version", "prunes"), [("1.28", False), ("1.29", True)])
+def test_only_a_release_with_the_option_prunes(version, prunes):
+    old = {"kubernetes.version": version}
+    assert any("--prune" in step.command for step in plan_edit(old, old)) == prunes
+
+
+def test_the_prune_follows_the_deletion_of_groups():
+    plan = plan_after("kops", {}, (NODE_GROUP, "old"))
+    assert [step.command for step in plan.clean_up] == [
+        "kops delete instancegroup old",
+        "kops update cluster --yes --prune",
+        "kops validate cluster",
+    ]
+    assert not any("--prune" in call.words for step in plan.apply for call in step.calls)
 
 
 def test_a_later_export_deletes_only_the_retired_group():
