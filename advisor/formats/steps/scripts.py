@@ -91,6 +91,8 @@ def render_apply_scripts(
     available = merge_functions([LIFECYCLE, *list_libraries(calls)])
     writer = StepListWriter(available, has_receipts=True)
     listed = define_function("steps", writer.render_steps(procedure.steps))
+    if "`" in listed:
+        listed = f"# shellcheck disable=SC2016 # Backticks are literals of a query.\n{listed}"
     script = _join_blocks(_APPLY_HEADER, listed, 'apply_steps "$@"')
     functions = _join_blocks(
         define_function("notices", writer.render_notices(procedure.notices)),
