@@ -21,5 +21,5 @@ def quote_shell_word(text: str) -> str:
 def _escape_character(char: str) -> str:
     if char.isprintable():
         return _ESCAPES.get(char, char)
-    code = ord(char)
-    return f"\\u{code:04x}" if code <= 0xFFFF else f"\\U{code:08x}"
+    # The Bash 3.2 of macOS has no \u escape, and later versions need a UTF-8 locale for it.
+    return "".join(f"\\x{byte:02x}" for byte in char.encode("utf-8", "surrogatepass"))

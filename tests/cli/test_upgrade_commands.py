@@ -80,7 +80,7 @@ def test_names_stay_text_in_markdown(run, way):
     name = "a\x1b[31m.yaml"
     Path(name).write_text(EKSCTL % json.dumps("orders\n```\n# heading"), "utf-8")
     out = run("upgrade", name, way, "--format", "markdown").out
-    assert r"$'a\u001b[31m.yaml'" in out
+    assert r"$'a\x1b[31m.yaml'" in out
     assert "\x1b" not in out
     assert "\n# heading" not in out
 

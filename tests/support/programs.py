@@ -43,6 +43,7 @@ INSTALL_COMMANDS: Final = {
     "zsh": "apt-get install zsh",
     "tofu": "make opentofu",
     "unshare": "apt-get install util-linux (Linux only)",
+    "uv": ".venv/bin/python tools/install.py -c constraints.txt uv",
 }
 
 
@@ -80,6 +81,12 @@ def require_user_namespaces() -> None:
     command = [require_program("unshare"), "--user", "--map-root-user", "--net", "true"]
     if subprocess.run(command, capture_output=True, check=False).returncode != 0:
         _skip_or_fail("This host does not allow unprivileged user namespaces.")
+
+
+def require_bash_4() -> None:
+    """Skip or fail the current test if Bash is too old for a node's scripts, as on macOS."""
+    if subprocess.run(["bash", "-c", "((BASH_VERSINFO[0] >= 4))"], check=False).returncode != 0:
+        _skip_or_fail("The scripts of a node need Bash 4. Install it with: brew install bash")
 
 
 def _skip_or_fail(message: str) -> NoReturn:

@@ -28,6 +28,7 @@ from advisor.model.paths import replace
 from advisor.presets import load
 from tests.support.cloudformation_templates import refusals_of_machines
 from tests.support.exported_folders import read_install_script, read_values
+from tests.support.programs import require_bash_4
 from tests.support.self_managed_stacks import Document, resolve, scripts, whole_scripts
 from tests.support.stack_nodes.fake_aws import is_allowed
 
@@ -491,6 +492,7 @@ def test_scripts_keep_their_comments_where_people_read_them() -> None:
 
 def run(script: str, **environment: str) -> str:
     """What ``script`` prints, with the functions of the common script at hand."""
+    require_bash_4()
     settings = "CLUSTER=c STACK_ID=s FILES=/nonexistent API_HOST=h; say() { :; }\n"
     functions = settings + (SCRIPTS / "common.sh").read_text("utf-8")
     done = subprocess.run(
