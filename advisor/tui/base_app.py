@@ -2,7 +2,8 @@
 
 Textual sends all pending keys to the focused widget at once and resolves bindings only after they
 bubble back up. Under load, a digit typed after Tab would answer the previous question, so this
-class processes one key at a time.
+class processes one key at a time. That includes what a key defers until the next frame, such as
+moving the focus into a new tab.
 
 An unexpected exception exits the app and is made available to the caller of ``run``.
 """
@@ -34,6 +35,9 @@ _INTERRUPT: Final = "ctrl+c"
 _ROUNDS: Final = 3
 """Message hops per key: the key reaches an input, which notifies its card, which answers."""
 
+_FRAMES: Final = 4
+"""The most frames that a key waits for, because other work can keep asking for the next one."""
+
 _KEY_TIMEOUT_SECONDS: Final = 1.0
 """Timeout after which a key counts as handled even if its ``Follower`` was lost."""
 
@@ -47,10 +51,11 @@ _MOUSE_INPUT: Final = (
 class Follower(Message):
     """A marker that is queued behind a key, to detect when the key's effects are processed."""
 
-    def __init__(self, key: events.Event, rounds: int) -> None:
+    def __init__(self, key: events.Event, rounds: int, frames: int) -> None:
         super().__init__()
         self.key = key
         self.rounds = rounds
+        self.frames = frames
 
 
 class BaseApp(App[R]):
@@ -143,9 +148,16 @@ class BaseApp(App[R]):
             await super().on_event(key)
         self._follow_key(key)
 
-    def _follow_key(self, key: events.Event) -> None:
+    def _is_handling(self, key: events.Event) -> bool:
+        return not self._is_exiting and bool(self._typed) and self._typed[0] is key
+
+    def _follow_key(self, key: events.Event, frames: int = _FRAMES) -> None:
+        if not self._is_handling(key):
+            return
+        if self._patience is not None:
+            self._patience.stop()
         self._patience = self.set_timer(_KEY_TIMEOUT_SECONDS, partial(self._finish_key, key))
-        self._post_key_marker(key, _ROUNDS)
+        self._post_key_marker(key, _ROUNDS, frames)
 
     def must_hold_key(self, key: events.Key) -> bool:
         """Return whether ``key``, and all keys after it, must wait for ``release_keys``."""
@@ -166,22 +178,33 @@ class BaseApp(App[R]):
         """Handle ``key`` before any widget or binding sees it, or return False."""
         return False
 
-    def _post_key_marker(self, key: events.Event, rounds: int) -> None:
+    def _post_key_marker(self, key: events.Event, rounds: int, frames: int) -> None:
         if self.screen_stack and not self._is_exiting:
             self._follower_at = self.focused or self.screen
-            self._follower_at.post_message(Follower(key, rounds))
+            self._follower_at.post_message(Follower(key, rounds, frames))
 
     async def on_follower(self, follower: Follower) -> None:
         """Send the marker for another round, or continue with the next key."""
         follower.stop()
         if follower.rounds > 1:
-            self._post_key_marker(follower.key, follower.rounds - 1)
+            self._post_key_marker(follower.key, follower.rounds - 1, follower.frames)
         else:
             # Deferred so that any focus change in the app's queue is processed first.
-            self.call_later(self._finish_key, follower.key)
+            self.call_later(self._finish_after_frame, follower.key, follower.frames)
+
+    async def _finish_after_frame(self, key: events.Event, frames: int) -> None:
+        """Finish ``key``, or follow it again after the next frame if any work waits for that."""
+        if not (self._is_handling(key) and self.screen_stack):
+            return
+        # Textual has no public view of this work. A frame for every key would slow down typing.
+        if frames and self.screen._callbacks:
+            self._follower_at = self.screen
+            self.call_after_refresh(self._follow_key, key, frames - 1)
+        else:
+            await self._finish_key(key)
 
     async def _finish_key(self, key: events.Event) -> None:
-        if self._is_exiting or not self._typed or self._typed[0] is not key:
+        if not self._is_handling(key):
             return
         if self._patience is not None:
             self._patience.stop()

@@ -403,6 +403,23 @@ async def test_a_key_that_is_typed_ahead_of_its_screen_waits_for_it(wizard) -> N
         assert "Cost · $/month" in await wait_until_idle(pilot)
 
 
+async def send_keys(app, keys, *, together):
+    async with app.run_test(size=(80, 24)) as pilot:
+        await wait_until_idle(pilot)
+        for key in keys:
+            app.post_message(Key(key, key if len(key) == 1 else None).set_sender(app))
+            if not together:
+                await wait_until_idle(pilot)
+        return await wait_until_idle(pilot)
+
+
+@pytest.mark.parametrize("keys", ["3 down down", "2 down"])
+async def test_a_queued_key_waits_for_a_late_frame(wizard, monkeypatch, keys) -> None:
+    expected = await send_keys(wizard(), keys.split(), together=False)
+    monkeypatch.setattr("textual.screen.UPDATE_PERIOD", 0.25)
+    assert await send_keys(wizard(), keys.split(), together=True) == expected
+
+
 async def test_a_timer_that_mounts_a_widget_after_quitting_is_no_crash(wizard) -> None:
     app = wizard(None)
     async with app.run_test(size=(80, 24)) as pilot:
@@ -422,5 +439,5 @@ async def test_a_key_that_follows_quitting_does_nothing(wizard) -> None:
         app.action_interrupt()
         assert not await app.run_action("write", screen)
         screen.action_view("export")  # as a message that is still queued would
-    await app.on_follower(Follower(events.Key("w", "w"), rounds=2))  # no screen is left
+    await app.on_follower(Follower(events.Key("w", "w"), 2, 0))  # no screen is left
     assert app.crash is None
