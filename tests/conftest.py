@@ -21,8 +21,10 @@ from tests.support.programs import require_program
 pytest_plugins = [
     "tests.support.cpu_times",
     "tests.support.failure_names",
-    "tests.support.selection",
+    "tests.support.key_presses",
+    "tests.support.sample_sizes",
     "tests.support.shared_rewriting",
+    "tests.support.tiers",
 ]
 
 # Set on import, so that it also holds during collection, in shared fixtures and in subprocesses.

@@ -58,7 +58,7 @@ async def _wait(
         if app._exception is not None:
             raise app._exception
         # Threads come first, because one that has just ended leaves its messages in the loop.
-        if is_blocked() or is_input_held(app):
+        if is_blocked() or _is_input_held(app):
             continue
         if _has_pending_callbacks() or _has_pending_paint(app):
             continue
@@ -70,7 +70,7 @@ async def _wait(
     raise TimeoutError(f"The wizard did not reach the expected state:\n{screen_text(app)}")
 
 
-def is_input_held(app: App[Any]) -> bool:
+def _is_input_held(app: App[Any]) -> bool:
     """Return whether keys would wait for an edit, or for the rows of the Export page."""
     if app._exit:
         return False

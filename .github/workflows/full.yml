@@ -15,13 +15,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test-all, conformance-full]
+        tests: [tests/conformance, --ignore=tests/conformance] # two jobs, for the time limit
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     env:
       AWS_EC2_METADATA_DISABLED: "true"
       CHECKPOINT_DISABLE: "1"
-      CONFORMANCE_FULL: "1"
       REQUIRE_TOOLS: "1"
     steps:
       - uses: actions/checkout@v7
@@ -40,5 +39,5 @@ jobs:
           sudo apt-get install -y -qq --no-install-recommends gettext-base iproute2 jq tmux zsh
           # Some tests run in a user namespace, which Ubuntu restricts by default.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: make oracles opentofu kubernetes traefik checkov
-      - run: make ${{ matrix.target }}
+      - run: make oracles
+      - run: make test-long EXHAUSTIVE=1 TESTS=${{ matrix.tests }}

@@ -510,7 +510,7 @@ def test_a_template_gives_a_changed_group_another_name(run: Run, tmp_path: Path)
 
 
 @pytest.mark.slow
-@pytest.mark.sample(first=range(0, 20, 3))
+@pytest.mark.long(except_for={"first": range(0, 20, 3)})
 @pytest.mark.parametrize("first", range(20))
 def test_advice_on_an_old_manifest_is_for_the_cluster_that_is_there(
     run: Run, tmp_path: Path, first: int

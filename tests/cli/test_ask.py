@@ -189,7 +189,7 @@ def test_answers_and_design_cannot_come_from_one_pipe(run: Run) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.sample(design=["2016-true-ha", "eks-auto"])
+@pytest.mark.long(except_for={"design": ["2016-true-ha", "eks-auto"]})
 @pytest.mark.parametrize("design", ["2016-true-ha", "eks-auto", "spot-saver"])
 def test_lines_are_short_enough_for_any_terminal(run: Run, design: str) -> None:
     done = run("ask", design, "--all", stdin="?\n\n" * 500)

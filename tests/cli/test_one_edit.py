@@ -65,7 +65,7 @@ def file(run, tmp_path, kind, has_budget):
     return tmp_path / "infra" / "cluster.design.yaml"
 
 
-@pytest.mark.sample(seed=[0])
+@pytest.mark.long(except_for={"seed": [0]})
 @pytest.mark.parametrize("seed", range(6))
 @pytest.mark.parametrize("has_budget", [False, True])
 @pytest.mark.parametrize("kind", ["new", "stored", "preset", "folder"])

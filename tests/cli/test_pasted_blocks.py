@@ -84,7 +84,7 @@ def find_script_faults(scripts, *, is_missing=False):
 def find_output_faults(output):
     """Check the scripts that ``output`` names, or else its blocks."""
     if scripts := find_scripts(output):
-        assert "awk" not in output
+        assert not re.search(r"\bawk\b", output)
         return find_script_faults([path.read_text() for path in scripts])
     return find_faults(read_terminal_blocks(output))
 
@@ -166,7 +166,7 @@ def render_change(tool, designs):
     return render_single_script(procedure)
 
 
-@pytest.mark.sample(cluster=[CLUSTERS[0], CLUSTERS[3], *CLUSTERS[5:]])
+@pytest.mark.long(except_for={"cluster": [CLUSTERS[0], CLUSTERS[3], *CLUSTERS[5:]]})
 @pytest.mark.parametrize("cluster", CLUSTERS, ids="-".join)
 def test_changes(run, cluster):
     first = build_design(*cluster, {"security.secrets_encryption": False})

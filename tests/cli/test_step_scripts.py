@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 from pathlib import Path
 
@@ -48,7 +49,7 @@ def test_fix_lists_the_steps_and_saves_their_script(run):
     Path("shop.yaml").write_text(AL2)
     done = run("fix", "shop.yaml", "--format", "json")
     assert LIST in done.err
-    assert "awk" not in done.err
+    assert not re.search(r"\bawk\b", done.err)
     (script,) = find_scripts(done.err)
     assert (script.parent, script.name[:5]) == (get_data_folder() / "scripts", "shop-")
     assert any("awk" in command for command in json.loads(done.out)["commands"])
@@ -100,7 +101,8 @@ def test_a_second_export_names_the_script_of_its_folder(run):
     script, changes = Path("out/apply/steps.sh"), {"nodes.pools[workers].root.size_gib": 120}
     said = export_to(run, "out", changes)
     assert "./out/apply.sh" in said
-    assert "awk" not in said + Path("out/README.md").read_text().partition("## Change")[2]
+    change_section = Path("out/README.md").read_text().partition("## Change")[2]
+    assert not re.search(r"\bawk\b", said + change_section)
     assert all(os.access(f"out/{name}.sh", os.X_OK) for name in ("apply", "change"))
     text = script.read_text()
     assert "eksctl delete nodegroup" in text

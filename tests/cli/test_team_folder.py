@@ -123,7 +123,7 @@ def test_a_clone_exports_the_same_bytes_and_has_the_authors_total(team, target):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(pods=["60"])
+@pytest.mark.long(except_for={"pods": ["60"]})
 @pytest.mark.parametrize("target", TARGETS)
 @pytest.mark.parametrize("pods", ["60", "600"])
 def test_a_derived_design_has_one_price_and_keeps_its_nodes(team, target, pods):
@@ -215,7 +215,7 @@ def test_a_hand_edit_of_the_files_is_priced_and_named(team, target, file):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(preset=["ha-kops", "spot-saver", "eks-auto"])
+@pytest.mark.long(except_for={"preset": ["ha-kops", "spot-saver", "eks-auto"]})
 @pytest.mark.parametrize(("preset", "target"), PRESET_TARGETS)
 def test_the_folder_has_the_price_of_its_design_and_no_other_findings(team, preset, target):
     team.start(target, answer_preset(preset))
@@ -609,7 +609,7 @@ def test_a_folder_whose_workload_has_shrunk_is_offered_other_nodes(team):
 
 
 @pytest.mark.slow(except_first=True)
-@pytest.mark.sample(seed=[0])
+@pytest.mark.long(except_for={"seed": [0]})
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("target", TARGETS)
 def test_one_export_repairs_the_merge_of_two_changes(team, target, seed):

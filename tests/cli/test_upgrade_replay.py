@@ -95,7 +95,8 @@ def assert_upgraded(model, target: int, manual: set[str]) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.sample(seed=[*range(6), 12])  # with 12, the AWS CLI updates an add-on of eksctl
+# with 12, the AWS CLI updates an add-on of eksctl
+@pytest.mark.long(except_for={"seed": [*range(6), 12]})
 @pytest.mark.parametrize(("tool", "seed"), CASES)
 def test_following_the_plan_upgrades_every_component(run, tool, seed):
     model, target = create_cluster(tool, seed)

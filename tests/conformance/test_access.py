@@ -24,7 +24,6 @@ from advisor.formats.steps.step import Procedure
 from advisor.formats.terraform.planner.steps import ModuleState, plan_steps
 from advisor.formats.writing import export
 from advisor.model.design import Design
-from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.access_designs import (
     ACCOUNT,
@@ -45,7 +44,7 @@ from tests.support.opentofu import OpenTofu, run_opentofu
 from tests.support.pasting import join_block
 from tests.support.script_cluster.cluster import ScriptCluster
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 REGION = "eu-central-1"
 PIPELINE = f"arn:aws:iam::{ACCOUNT}:role/pipeline"
@@ -309,8 +308,6 @@ def test_terraform_deploys_and_changes_with_a_listed_creator(tmp_path: Path) -> 
             sorted(entry["kubernetesGroups"])
             == list_groups("kops", build_design("kops"))[DEVELOPERS]
         )
-        if not FULL:
-            return
         with connect_to_mock("eks", tofu.aws_url, REGION) as eks:
             groups = ["on call", *entry["kubernetesGroups"]]
             eks.update_access_entry(
@@ -326,7 +323,6 @@ def test_terraform_deploys_and_changes_with_a_listed_creator(tmp_path: Path) -> 
 
 
 @pytest.mark.needs("tofu")
-@pytest.mark.skipif(not FULL, reason="only in `make conformance-full`")
 def test_terraform_adds_roles_to_a_running_cluster(tmp_path: Path) -> None:
     variable = f"admin_role_arns={json.dumps([ADMINS])}"
     with run_opentofu() as tofu:

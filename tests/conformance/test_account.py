@@ -15,7 +15,6 @@ from advisor.formats.steps.calls import call_program
 from advisor.formats.steps.step import Procedure, Step
 from advisor.formats.writing import export
 from advisor.model import paths
-from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.account_designs import (
     ACCOUNT_ID,
@@ -30,12 +29,12 @@ from tests.support.exported_folders import ExportedFolder, list_text
 from tests.support.opentofu import run_opentofu
 from tests.support.programs import require_program
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 SCRIPTS = ("preflight.sh", "prepare.sh", "addons/install.sh", "smoke.sh", "teardown.sh")
 MOCK_ACCOUNT = "123456789012"
 OTHER_ACCOUNT = "444455556666"
-EKS_CASES = ("node groups", "auto mode", *(("karpenter", "private") if FULL else ()))
+EKS_CASES = ("node groups", "auto mode", "karpenter", "private")
 
 
 def test_eksctl_accepts_the_configs(tmp_path):
@@ -69,7 +68,7 @@ def test_cfn_lint_accepts_every_stack(case):
 
 
 @pytest.mark.needs("tofu")
-@pytest.mark.parametrize("case", EKS_CASES if FULL else EKS_CASES[:1])
+@pytest.mark.parametrize("case", EKS_CASES)
 def test_each_resource_of_the_plan_that_the_provider_can_tag_has_the_tags(tmp_path, case):
     design = paths.replace(build_complete_design(case), {"account.id": MOCK_ACCOUNT})
     write_export_directory(export("terraform", design, bundled()), tmp_path)
@@ -94,7 +93,6 @@ def test_each_resource_of_the_plan_that_the_provider_can_tag_has_the_tags(tmp_pa
     assert read == design.account.model_copy(update={"tags": TAGS | {"added": "1"}})
 
 
-@pytest.mark.skipif(not FULL, reason="Starts the provider once more")
 @pytest.mark.needs("tofu")
 def test_opentofu_stops_in_another_account(tmp_path):
     write_export_directory(export_case("auto mode", "terraform"), tmp_path)

@@ -17,13 +17,17 @@ from advisor.addons.addon import Manifest
 from advisor.addons.resolution import resolve
 from advisor.addons.target import PlaceholderPods, infer_target
 from advisor.catalog import bundled
-from tests.conformance.sample_sizes import sample_size
 from tests.support.addon_designs import draw_clusters, fill_placeholders, list_manifests
 from tests.support.control_plane import ApiError, ControlPlane, run_control_plane
+from tests.support.sample_sizes import sample_size
 from tests.support.scheduler.nodes import build_nodes
 from tests.support.scheduler.workloads import expand_manifests
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("etcd", "kube-apiserver")]
+pytestmark = [
+    pytest.mark.conformance,
+    pytest.mark.long,
+    pytest.mark.needs("etcd", "kube-apiserver"),
+]
 
 COUNT = sample_size("ADDON_DESIGNS", default=60, full=1500)
 RESOURCES = {

@@ -13,7 +13,7 @@ from advisor.formats.kubeadm.component_flags import find_rejected_flags
 from advisor.formats.reader_context import DocumentView
 from tests.support.programs import require_program
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("kube-apiserver")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("kube-apiserver")]
 
 OIDC = {"oidc-issuer-url": "https://issuer.invalid", "oidc-client-id": "kubectl"}
 CASES = [

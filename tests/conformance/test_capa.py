@@ -33,6 +33,7 @@ RULES = RuleBook.bundled(CATALOG)
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go"),
 ]
 

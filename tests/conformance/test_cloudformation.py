@@ -29,7 +29,6 @@ from advisor.model.design import Design
 from advisor.plan import build
 from advisor.plan.resources import ResourceKind
 from advisor.rules import RuleBook
-from tests.conformance.sample_sizes import sample_size
 from tests.support.cloudformation_plan import comparable, differences
 from tests.support.cloudformation_templates import Document, Template, document, refusals
 from tests.support.dates import TODAY
@@ -37,6 +36,7 @@ from tests.support.design_corpus import Advice, designs
 from tests.support.exported_folders import answer_preset, list_text
 from tests.support.oracles import cfn_lint, get_region
 from tests.support.programs import require_program
+from tests.support.sample_sizes import sample_size
 from tests.unit.formats.aws.writing.test_addon_permissions import CERT_MANAGER, IRSA
 from tests.unit.formats.cloudformation.test_export import VARIANTS
 
@@ -45,7 +45,7 @@ pytestmark = pytest.mark.conformance
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
 COUNT = sample_size("DESIGNS", default=16, full=120)
-"""Random designs; ``make conformance DESIGNS=2000`` takes more."""
+"""Random designs; ``DESIGNS=2000`` takes more."""
 LINTED_COUNT = sample_size("DESIGNS", default=2, full=COUNT)
 """cfn-lint takes over a second for each, and test_random_designs.py gives it more."""
 
@@ -151,6 +151,7 @@ NOT_SO = {
 """Checks of checkov that are not right here, and why."""
 
 
+@pytest.mark.long
 @pytest.mark.needs("checkov")
 def test_checkov_finds_nothing_that_is_right(tmp_path: Path) -> None:
     # The architectures of 2016 and 2018 have the weaknesses of their years.

@@ -18,7 +18,7 @@ from tests.support.component_values import (
 )
 from tests.support.programs import require_program
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("kubelet", "kubeadm")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("kubelet", "kubeadm")]
 
 PASSED_VALIDATION = "cannot exit on lock file contention"
 KUBELET_FAULTS = {

@@ -1,7 +1,7 @@
 """The outcomes of control plane failures, against real etcd and API servers.
 
 The exported template says which instances a failure takes, and the design says what to expect.
-CONFORMANCE_FULL adds six topologies to the one that CI runs. ``-rP`` shows every verdict.
+``-rP`` shows every verdict.
 """
 
 from contextlib import closing
@@ -16,12 +16,12 @@ from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.paths import replace
 from advisor.scenarios import Outcome, ScenarioId, evaluate_scenarios
-from tests.conformance.sample_sizes import FULL
 from tests.support.stack_nodes.account import Account
 from tests.support.stack_nodes.outages import Instance, Outages, list_instances
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go", "kubeadm", "kube-apiserver", "ip", "unshare"),
 ]
 
@@ -99,7 +99,7 @@ def observe_outcomes(account, failures):
     return outcomes
 
 
-@pytest.mark.parametrize("topology", TOPOLOGIES if FULL else ["3-stacked-3-azs"])
+@pytest.mark.parametrize("topology", TOPOLOGIES)
 def test_api_takes_writes_exactly_when_the_model_says_it_survives(topology, tmp_path):
     design = replace(presets.load("ha-kops"), COMMON | TOPOLOGIES[topology])
     tree = yaml.load(export("cloudformation", design, bundled()).text, yaml.CSafeLoader)

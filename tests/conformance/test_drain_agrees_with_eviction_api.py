@@ -25,6 +25,7 @@ from tests.support.manifests import Manifest, container, resource
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("etcd", "kube-apiserver", "kube-controller-manager"),
 ]
 

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.conformance.sample_sizes import FULL
 from tests.support.applied_folders import VPC_HOST, AppliedFolder, list_writes
 from tests.support.exported_folders import ExportedFolder, answer_preset
 from tests.support.fake_tools.toolbox import PUBLIC_ADDRESS, ScriptRun
@@ -33,12 +32,6 @@ DESIGNS = {
     "pod-subnets-auto": ("eks-auto", POD_CIDR, OFFICE_HOST),
     "pod-subnets-private": ("eks-private", MIRROR | VPN | POD_SUBNETS, OFFICE_HOST),
 }
-CASES = [
-    (name, target)
-    for number, name in enumerate(DESIGNS)
-    for target in ("eksctl", "cloudformation")
-    if FULL or number < 2 or ((number < 4 or name == "pod-subnets-auto") and target == "eksctl")
-]
 
 
 class Operator:
@@ -67,7 +60,9 @@ class Operator:
             assert run.code == 0, f"{commands}\n{run.output}"
 
 
-@pytest.mark.parametrize(("name", "target"), CASES)
+@pytest.mark.long(except_for={"name": list(DESIGNS)[:2]})
+@pytest.mark.parametrize("target", ["eksctl", "cloudformation"])
+@pytest.mark.parametrize("name", DESIGNS)
 def test_the_cluster_comes_up_and_is_deleted(tmp_path: Path, name: str, target: str) -> None:
     operator = Operator(tmp_path, name, target, has_real_scripts=True)
     run = operator.create()

@@ -20,7 +20,6 @@ from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.eksctl.planner.access import name_entry_stack
-from tests.conformance.sample_sizes import FULL
 from tests.support.control_plane import run_control_plane
 from tests.support.eksctl_oracle import remove_keys_after_0_215
 from tests.support.exported_folders import answer_preset
@@ -30,7 +29,7 @@ from tests.support.programs import require_program
 
 pytestmark = [
     pytest.mark.conformance,
-    pytest.mark.skipif(not FULL, reason="runs in make conformance-full"),
+    pytest.mark.long,
     pytest.mark.needs("go", "aws", "kube-apiserver", "kubectl", "helm"),
 ]
 

@@ -1,7 +1,7 @@
 """Our verdict on eksctl configs against that of eksctl itself.
 
 The examples of every check, and mutants of configs people keep: 200 with a fixed seed;
-``make conformance MUTANTS=2000`` takes more. Where eksctl refuses, so must we; where it takes a
+``MUTANTS=2000`` takes more. Where eksctl refuses, so must we; where it takes a
 config and cannot make its stacks, there must be an error of ours that names no refusal.
 """
 
@@ -38,6 +38,7 @@ SEED = int(os.environ.get("MUTANTS_SEED", "1"))
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go"),
 ]
 

@@ -15,7 +15,6 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.upgrade.eks_commands import EksCommands
-from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import (
     PRESET_TARGETS,
     ExportedFolder,
@@ -41,9 +40,10 @@ ONE_OF_EACH_KIND = (
     ("spot-saver", "eksctl"),
     ("spot-saver", "capa"),
 )
-CASES = PRESET_TARGETS if FULL else ONE_OF_EACH_KIND
-ON_A_REAL_CONTROL_PLANE = ("eksctl", "kops")
-"""The targets whose scripts test_scripts_on_control_plane.py runs from start to end."""
+CASES = [
+    pytest.param(*case, marks=() if case in ONE_OF_EACH_KIND else pytest.mark.long)
+    for case in dict.fromkeys((*ONE_OF_EACH_KIND, *PRESET_TARGETS))
+]
 EVERYTHING = {
     "storage.efs": True,
     "observability.metrics": "managed-prometheus",
@@ -66,7 +66,7 @@ def folder(tmp_path: Path) -> ExportedFolder:
 
 
 @pytest.mark.needs("shellcheck")
-@pytest.mark.parametrize(("name", "target"), CASES if FULL else (CASES[0], *CASES[1::2]))
+@pytest.mark.parametrize(("name", "target"), CASES)
 def test_shellcheck_finds_nothing(tmp_path: Path, name: str, target: str) -> None:
     path = ExportedFolder(tmp_path, target, answer_preset(name)).path
     command = [require_program("shellcheck"), "--external-sources", *path.rglob("*.sh")]
@@ -74,9 +74,7 @@ def test_shellcheck_finds_nothing(tmp_path: Path, name: str, target: str) -> Non
     assert (done.returncode, done.stdout) == (0, "")
 
 
-@pytest.mark.parametrize(
-    ("name", "target"), [case for case in CASES if FULL or case[1] not in ON_A_REAL_CONTROL_PLANE]
-)
+@pytest.mark.parametrize(("name", "target"), CASES)
 def test_scripts_run_in_the_order_of_the_readme(tmp_path: Path, name: str, target: str) -> None:
     folder = ExportedFolder(tmp_path, target, answer_preset(name))
     readme = (folder.path / "README.md").read_text()

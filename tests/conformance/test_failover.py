@@ -10,7 +10,6 @@ from pathlib import Path
 import pytest
 
 from advisor.actions.export.folder import write_export_directory
-from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.exported_folders import list_text
 from tests.support.fake_tools.failover_account import FailoverAccount, RecoveryPoint
@@ -28,7 +27,7 @@ from tests.support.two_regions import (
     export_regions,
 )
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 TAGS = {"account.tags": {"Team": "web shop"}}
 MODES = {"script": WITH_VOLUMES | TAGS, "checks": WITHOUT_VOLUMES, "latency": ACTIVE_ACTIVE | TAGS}
@@ -41,11 +40,11 @@ TOOLS = [
 ]
 
 
-@pytest.mark.parametrize(("target", "preset"), TOOLS if FULL else TOOLS[:1])
+@pytest.mark.parametrize(("target", "preset"), TOOLS)
 def test_the_tool_accepts_both_regions(tmp_path: Path, target: str, preset: str) -> None:
     exports = {}
-    for name in MODES if FULL else ["script"]:
-        changes = MODES[name] | (HOSTED_ZONE if target == "kops" else {})
+    for name, mode in MODES.items():
+        changes = mode | (HOSTED_ZONE if target == "kops" else {})
         exports[name] = export_regions(changes, preset, target)
         exports[f"{name}-second"] = exports[name].regions[STANDBY]
     verdicts = getattr(oracles, target)(exports, tmp_path)
@@ -54,7 +53,7 @@ def test_the_tool_accepts_both_regions(tmp_path: Path, target: str, preset: str)
 
 
 @pytest.mark.needs("shellcheck")
-@pytest.mark.parametrize("mode", MODES if FULL else ["script", "checks"])
+@pytest.mark.parametrize("mode", MODES)
 def test_the_linters_accept_the_scripts_and_stacks(tmp_path: Path, mode: str) -> None:
     exported = export_regions(MODES[mode])
     write_export_directory(exported, tmp_path)

@@ -19,7 +19,6 @@ from advisor.plan.pods.pod_sets import collect_cluster_pods
 from advisor.recommend.answers.applying import get_question
 from advisor.scheduling import Node
 from advisor.session import Session
-from tests.conformance.sample_sizes import FULL
 from tests.support.karpenter import run_karpenter
 from tests.support.node_pools import (
     CLUSTER,
@@ -40,8 +39,8 @@ from tests.support.scheduler.workloads import expand_manifests
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go"),
-    pytest.mark.skipif(not FULL, reason="Karpenter takes minutes to compile"),
 ]
 
 TOLERANCE = 0.10

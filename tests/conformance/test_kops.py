@@ -1,7 +1,7 @@
 """Exports for kops, checked by the code of kops 1.36.2 and 1.37.0; the plan against its Terraform.
 
 Needs Go and the module proxy. The oracle creates the cluster and renders Terraform against the AWS
-mock of kops. ``make conformance-full`` runs both releases. ``make conformance`` runs 1.36, or 1.37
+mock of kops. ``make test-long`` runs the release that CI does not. CI runs 1.36, or 1.37
 if the module proxy refuses 1.36.
 """
 
@@ -30,7 +30,6 @@ from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.plan.resources import ResourceKind, ResourceRole
 from advisor.rules import RuleBook
-from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.dates import TODAY
 from tests.support.go_oracles import KOPS_MODFILES, locate_kops_source, select_kops_release
@@ -147,9 +146,11 @@ PAID = {
 """Terraform resource to the kind (and role) of the plan that stands for it."""
 
 
-@pytest.fixture(scope="module", params=list(KOPS_MODFILES) if FULL else ["default"])
+@pytest.fixture(scope="module", params=["default", pytest.param("other", marks=pytest.mark.long)])
 def release(request: pytest.FixtureRequest) -> str:
-    return request.param if FULL else select_kops_release()
+    default = select_kops_release()
+    (other,) = KOPS_MODFILES.keys() - {default}
+    return default if request.param == "default" else other
 
 
 @pytest.fixture(scope="module")
@@ -272,7 +273,7 @@ def test_kops_has_a_role_for_each_addon_that_counts_as_granted(clusters) -> None
     assert missing == set()
 
 
-@pytest.mark.skipif(not FULL, reason="runs in make conformance-full")
+@pytest.mark.long
 def test_pinning_the_running_ami_changes_no_launch_template(tmp_path: Path) -> None:
     channel = locate_kops_source(select_kops_release()) / "channels/stable"
     (image,) = re.findall(r"099720109477/\S+noble-24.04-amd64\S+", channel.read_text())

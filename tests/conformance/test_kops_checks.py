@@ -22,22 +22,20 @@ from advisor.catalog import bundled
 from advisor.formats.importing.file_checks import CheckOutcome
 from advisor.formats.kops.checks import validate_manifests
 from advisor.formats.kops.checks.catalogue import ENTRIES
-from tests.conformance.sample_sizes import FULL, sample_size
 from tests.support.go_oracles import build_oracle, locate_kops_source, select_kops_release
 from tests.support.kops_check_cases import CASES
 from tests.support.kops_clusters import BASES, Manifests
 from tests.support.kops_mutants import mutants, text
+from tests.support.sample_sizes import sample_size
 
 CATALOG = bundled()
 COUNT = sample_size("KOPS_MUTANTS", default=20, full=60)
 SEED = int(os.environ.get("KOPS_MUTANTS_SEED", "36"))
-CHECK_STRIDE: Final = 4
-"""Unit tests hold every check to its examples. Here kops confirms the examples, which rarely
-change, so only ``make conformance-full`` has all of them."""
 SIDE_BY_SIDE: Final = min(4, os.cpu_count() or 1)
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go"),
 ]
 
@@ -82,8 +80,6 @@ def examples() -> dict[str, Manifests]:
     for check in ENTRIES.by_number.values():
         case = CASES.get(check.number)
         if case is None or check.number in NOT_OF_THE_MOCK or check.kind is CheckOutcome.LATE:
-            continue
-        if not FULL and check.number % CHECK_STRIDE:
             continue
         made[check.id] = case.manifests(case.edits)
         if case.quiet:

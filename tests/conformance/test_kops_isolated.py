@@ -22,7 +22,7 @@ from tests.support.exported_folders import ExportedFolder, answer_preset
 from tests.support.oracles import cfn_lint
 from tests.support.pasting import read_blocks
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 ECR = "111122223333.dkr.ecr.eu-central-1.amazonaws.com"
 DIGEST = f"sha256:{'0' * 64}"

@@ -25,9 +25,9 @@ from advisor.formats import writing as exporters
 from advisor.formats.writing import ExportFile
 from advisor.model import paths
 from advisor.model.design import Design
-from tests.conformance.sample_sizes import sample_size
 from tests.support.go_oracles import KUBEADM_VERSION, build_oracle
 from tests.support.programs import require_program
+from tests.support.sample_sizes import sample_size
 from tests.unit.random_designs import designs as any_designs
 
 CATALOG = bundled()
@@ -35,6 +35,7 @@ RANDOM = sample_size("RANDOM_DESIGNS", default=30, full=200)
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go"),
 ]
 

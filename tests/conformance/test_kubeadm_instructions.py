@@ -14,14 +14,13 @@ from advisor.catalog import bundled
 from advisor.formats.kubeadm.draft import get_api_dns_name
 from advisor.formats.writing import Command, export
 from advisor.model.paths import replace
-from tests.conformance.sample_sizes import FULL
 from tests.support.pasting import join_block
 from tests.support.stack_nodes.account import Account
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go", "kubeadm", "kube-apiserver", "ip", "unshare", "envsubst"),
-    pytest.mark.skipif(not FULL, reason="runs in make conformance-full"),
 ]
 
 CHANGES = {

@@ -20,7 +20,7 @@ from tests.support.manifest_folders import draw_kustomized_folder, write_files
 from tests.support.manifests import deployment
 from tests.support.programs import require_program
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("kubectl")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("kubectl")]
 
 SEEDS = range(80)
 

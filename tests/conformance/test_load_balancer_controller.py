@@ -21,7 +21,6 @@ from advisor.in_cluster.targets import list_backends
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.resources import BalancerSize, ResourceKind, ResourceRole
-from tests.conformance.sample_sizes import FULL
 from tests.support.access_designs import ACCOUNT, grant
 from tests.support.controller_cluster.cluster import (
     PROGRAMS,
@@ -33,7 +32,7 @@ from tests.support.controller_cluster.load_balancers import Listener, LoadBalanc
 from tests.support.exported_folders import answer_preset
 from tests.support.script_cluster.upstream import CONTROLLER, read_controller_version
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs(*PROGRAMS)]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs(*PROGRAMS)]
 
 APPLICATIONS = Path(__file__).with_name("applications")
 EDITOR = f"arn:aws:iam::{ACCOUNT}:role/shop-team"
@@ -48,8 +47,6 @@ NEEDS: Mapping[str, Mapping[str, Any]] = {
     "eks-traefik": {"tool": "eksctl"},
 }
 DEFAULTS = ("kops", "eks")
-only_in_full = pytest.mark.skipif(not FULL, reason="only in `make conformance-full`")
-CASES = [name if name in DEFAULTS else pytest.param(name, marks=only_in_full) for name in NEEDS]
 
 
 class Deployed(NamedTuple):
@@ -78,7 +75,7 @@ def propose(case: str) -> Design:
     return paths.replace(fill_in_placeholders(design), roles)
 
 
-@pytest.fixture(scope="module", params=CASES)
+@pytest.fixture(scope="module", params=NEEDS)
 def deployed(request: Any, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Deployed]:
     design = propose(request.param)
     route = "ingress" if has_proxy(design) else "httproute"

@@ -10,7 +10,11 @@ from tests.support.control_plane import ApiError, ControlPlane, run_control_plan
 from tests.support.go_oracles import download_release
 from tests.unit.in_cluster.test_checks import DATA, build_text, check_objects, iter_fields
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("etcd", "kube-apiserver", "go")]
+pytestmark = [
+    pytest.mark.conformance,
+    pytest.mark.long,
+    pytest.mark.needs("etcd", "kube-apiserver", "go"),
+]
 
 _KARPENTER = "github.com/aws/karpenter-provider-aws@v1.14.1"
 """Its CRDs are those of 1.14.4, whose module needs a newer Go."""

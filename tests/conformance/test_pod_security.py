@@ -8,7 +8,11 @@ from tests.support.control_plane import ApiError, run_control_plane
 from tests.support.pod_security import CASES, build_namespace, build_template, build_workload
 from tests.unit.in_cluster.test_pod_security import find_rejections
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("etcd", "kube-apiserver")]
+pytestmark = [
+    pytest.mark.conformance,
+    pytest.mark.long,
+    pytest.mark.needs("etcd", "kube-apiserver"),
+]
 
 
 @pytest.fixture(scope="module")

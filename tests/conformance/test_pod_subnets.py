@@ -12,7 +12,6 @@ from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.paths import replace
 from advisor.plan.network.pod_subnets import list_pod_subnets
-from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.company_vpc import REGION, VPC_CIDR, create_company_vpc
 from tests.support.eksctl_oracle import remove_newer_keys, run_eksctl
@@ -27,9 +26,7 @@ from tests.support.pod_subnet_designs import (
     list_texts,
 )
 
-pytestmark = pytest.mark.conformance
-
-SAMPLE = list(CASES) if FULL else ["karpenter", "auto-mode"]
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 
 def assert_accepted(verdicts):
@@ -60,7 +57,7 @@ def test_eksctl_rejects_a_config_without_the_outputs_of_its_stack(tmp_path):
     assert "VpcCidr" in run_eksctl({"bare.yaml": bare}, tmp_path)["bare"]["message"]
 
 
-@pytest.mark.parametrize("case", CASES if FULL else ["auto-mode"])
+@pytest.mark.parametrize("case", CASES)
 @pytest.mark.parametrize("target", ["eksctl", "cloudformation"])
 def test_cfn_lint_accepts_the_stacks(case, target):
     assert lint_stacks(export_case(case, target)) == []
@@ -69,7 +66,7 @@ def test_cfn_lint_accepts_the_stacks(case, target):
 @pytest.mark.needs("tofu")
 def test_opentofu_plans_the_root_modules(tmp_path):
     assert_accepted(
-        oracles.terraform({case: export_case(case, "terraform") for case in SAMPLE}, tmp_path)
+        oracles.terraform({case: export_case(case, "terraform") for case in CASES}, tmp_path)
     )
 
 
@@ -84,7 +81,7 @@ def test_kops_accepts_a_small_vpc_and_the_subnets_of_a_second_cidr(tmp_path):
     second = replace(
         existing, {"network.additional_vpc_cidrs": ["10.21.0.0/16"], "network.subnets": subnets}
     )
-    designs = {"small": small, "second-cidr": second} | ({"existing": existing} if FULL else {})
+    designs = {"small": small, "second-cidr": second, "existing": existing}
     assert_accepted(
         oracles.kops({n: export("kops", d, bundled()) for n, d in designs.items()}, tmp_path)
     )
@@ -99,7 +96,7 @@ def list_routed_subnets(vpc):
 
 
 @pytest.mark.needs("go", "tofu")
-@pytest.mark.parametrize("has_routes", [True, False] if FULL else [True])
+@pytest.mark.parametrize("has_routes", [True, False])
 def test_300_pods_in_a_small_vpc_behind_a_transit_gateway(tmp_path, monkeypatch, has_routes):
     with run_opentofu() as tofu:
         vpc = create_company_vpc(tofu.aws_url, tmp_path)

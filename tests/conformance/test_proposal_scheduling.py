@@ -20,8 +20,8 @@ import yaml
 
 from advisor import api
 from advisor.formats.writing import export
-from tests.conformance.sample_sizes import FULL, sample_size
 from tests.support.exported_folders import read_values
+from tests.support.sample_sizes import sample_size
 from tests.support.scheduler.cluster import SchedulerCluster
 from tests.support.scheduler.nodes import Node, build_nodes
 from tests.support.scheduler.random_workloads import generate_manifests
@@ -30,12 +30,13 @@ from tests.support.scheduler.workloads import Workload, count_pods, expand_manif
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("etcd", "kube-apiserver", "kube-scheduler"),
 ]
 
 FOLDERS: Final = (Path(__file__).parent / "workloads", os.environ.get("SCHEDULING_WORKLOADS"))
 FILES: Final = [path for each in FOLDERS if each for path in sorted(Path(each).glob("*.yaml"))]
-PEAK_FACTORS: Final = (1, 1.5) if FULL else (1,)
+PEAK_FACTORS: Final = (1, 1.5)
 """At a factor of 1, the nodes have the least to spare for the pods that are deployed."""
 ORDERS: Final = sample_size("ARRIVAL_ORDERS", default=2, full=30)
 TIGHT_ORDERS: Final = max(ORDERS, 15)

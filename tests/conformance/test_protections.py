@@ -24,7 +24,7 @@ from tests.support.programs import require_program
 from tests.support.protected_designs import PROTECTIONS, choose_ingress
 from tests.support.script_cluster.upstream import Upstream
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 EVERYTHING = {
     **PROTECTIONS,

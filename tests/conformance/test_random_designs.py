@@ -6,9 +6,9 @@ import pytest
 
 from advisor.formats.writing import targets
 from tests.conformance.random_designs import Outcome, check_random_designs
-from tests.conformance.sample_sizes import sample_size
+from tests.support.sample_sizes import sample_size
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("go")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("go")]
 
 
 def design_count(target: str) -> int:

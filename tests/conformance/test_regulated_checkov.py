@@ -17,7 +17,7 @@ from tests.support.exported_folders import ANSWERS
 from tests.support.programs import require_program
 from tools.checkov_reference import CLOUDFORMATION, FAILING_CHECKS, TERRAFORM
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("checkov")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("checkov")]
 
 Results = dict[tuple[str, str, str], set[str]]
 """The IDs of the checks by design, export and outcome."""

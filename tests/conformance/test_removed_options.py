@@ -16,12 +16,15 @@ import pytest
 
 from advisor.catalog import bundled
 from advisor.catalog.removed_options import OptionType, RemovedOption
-from tests.conformance.sample_sizes import FULL
 from tests.support.programs import require_program
 
 SERVERS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy")
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs(*SERVERS, "kubelet", "kubeadm")]
+pytestmark = [
+    pytest.mark.conformance,
+    pytest.mark.long,
+    pytest.mark.needs(*SERVERS, "kubelet", "kubeadm"),
+]
 
 
 @cache
@@ -53,11 +56,6 @@ def is_accepted(option: RemovedOption) -> bool:
     return minor(option.added or "1.0") <= installed() and not is_removed(option)
 
 
-def is_recent(version: str) -> bool:
-    """Whether to spend a process on a change: at CI size, only on those of adjacent releases."""
-    return FULL or installed() - 1 <= minor(version) <= installed() + 1
-
-
 def probe_gates(settings: dict[str, object]) -> str:
     listed = ",".join(f"{name}={str(value).lower()}" for name, value in settings.items())
     return run("kube-apiserver", f"--feature-gates={listed}", "--version")
@@ -68,7 +66,7 @@ def test_api_server_rejects_removed_gates() -> None:
     together = probe_gates({each.name: True for each in gates})
     for gate in gates:  # older releases report only the first unknown gate
         message = re.compile(rf"unrecognized feature gate: {gate.name}\b")
-        if not message.search(together) and is_recent(gate.removed):
+        if not message.search(together):
             assert message.search(probe_gates({gate.name: True})), gate.name
 
 
@@ -89,7 +87,7 @@ def test_gates_are_locked_from_the_listed_version() -> None:
     together = probe_gates({each.name: not each.locked_to for each in locked})
     for gate in locked:
         message = f"cannot set feature gate {gate.name} to"
-        if message not in together and is_recent(gate.locked):
+        if message not in together:
             assert message in probe_gates({gate.name: not gate.locked_to}), gate.name
 
 
@@ -114,7 +112,7 @@ def test_flags_are_accepted_until_they_are_removed(program: str) -> None:
     for flag in list_options(OptionType.FLAG, program):
         if flag.name in listed:
             assert not is_removed(flag), flag.name
-        elif program != "kubelet" and is_recent(flag.removed):  # the help omits deprecated flags
+        elif program != "kubelet":  # the help omits deprecated flags
             rejected = "unknown flag" in run(program, f"--{flag.name}=1", "--help")
             assert rejected == is_removed(flag) or minor(flag.added or "1.0") > installed(), flag
 

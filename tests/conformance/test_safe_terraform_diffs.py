@@ -21,12 +21,11 @@ from advisor.formats.writing import export
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design
 from advisor.rules import Severity
-from tests.conformance.sample_sizes import FULL
 from tests.corpus import cases
 from tests.support.opentofu import run_opentofu
 from tests.unit.savings.clusters import select_rows_without_trade_off
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("tofu")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("tofu")]
 
 CLUSTER = """\
 provider "aws" {
@@ -259,7 +258,6 @@ def test_a_named_node_group_is_replaced_only_after_its_successor_exists(tmp_path
     assert list_actions(plan_savings(root, context)) == expected
 
 
-@pytest.mark.skipif(not FULL, reason="each apply takes half a minute")
 def test_a_long_rolling_update_gets_a_longer_timeout(tmp_path, context):
     group = GROUP.format(label="web", name='"web"', more=USES_TEMPLATE)
     large = group.replace("desired_size = 4", "desired_size = 80").replace("= 6", "= 90")
@@ -269,7 +267,6 @@ def test_a_long_rolling_update_gets_a_longer_timeout(tmp_path, context):
     assert re.search(r'timeouts {\s+update = "\d+h"', (root / "main.tf").read_text("utf-8"))
 
 
-@pytest.mark.skipif(not FULL, reason="each apply takes half a minute")
 def test_the_inputs_of_the_eks_module(tmp_path, context):
     (tmp_path / "eks").mkdir()
     (tmp_path / "eks" / "main.tf").write_text(LOCAL_MODULE, "utf-8")
@@ -282,7 +279,6 @@ def test_the_inputs_of_the_eks_module(tmp_path, context):
     assert re.fullmatch(r"\d+h", changes['this["large"]']["after"]["timeouts"]["update"])
 
 
-@pytest.mark.skipif(not FULL, reason="each apply takes half a minute")
 def test_logging_starts_with_a_log_group(tmp_path, context):
     root = write_root(tmp_path, CLUSTER)
     changes = plan_edits(root, advise(load(root, context), rule_ids=["OBS-001"]), context)
@@ -291,7 +287,6 @@ def test_logging_starts_with_a_log_group(tmp_path, context):
     assert changes["aws_cloudwatch_log_group.this"]["after"]["name"] == "/aws/eks/shop/cluster"
 
 
-@pytest.mark.skipif(not FULL, reason="each apply takes half a minute")
 @pytest.mark.parametrize("source", ["eks-standard", "eks-private", *CORPUS_SAMPLE])
 def test_the_node_groups_of_an_exported_design(source, tmp_path, context):
     if source in CORPUS_SAMPLE:

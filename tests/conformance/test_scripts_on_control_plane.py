@@ -15,12 +15,11 @@ from advisor.explore.platforms import apply_decision
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.model.design import Design
-from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import ANSWERS
 from tests.support.fake_tools.toolbox import ScriptRun
 from tests.support.script_cluster.cluster import ScriptCluster, run_script_cluster
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 INSTALL = "addons/install.sh"
 PROGRAMS = (
@@ -71,7 +70,6 @@ def test_the_recommended_design_installs_changes_and_tears_down(tmp_path: Path, 
 
 
 @pytest.mark.needs(*PROGRAMS)
-@pytest.mark.skipif(not FULL, reason="only in `make conformance-full`")
 def test_every_offered_design_installs_changes_and_tears_down(tmp_path: Path) -> None:
     for number, proposal in enumerate(propose(None).proposals.fitting):
         (root := tmp_path / str(number)).mkdir()

@@ -1,7 +1,6 @@
 """The nodes of a self-managed stack, from first boot to restore, with real kubeadm and etcd.
 
-The tests of one cluster share it and leave it healthy. CONFORMANCE_FULL runs every test on
-every cluster, and adds one with three stacked nodes.
+The tests of one cluster share it and leave it healthy.
 """
 
 import base64
@@ -19,7 +18,6 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.paths import replace
-from tests.conformance.sample_sizes import FULL
 from tests.support.stack_folders import StackFolder
 from tests.support.stack_nodes.account import Account
 from tests.support.stack_nodes.booted_instances import BootedInstances
@@ -34,6 +32,7 @@ from tests.support.stack_nodes.etcd import (
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go", "kubeadm", "kube-apiserver", "ip", "unshare"),
 ]
 
@@ -57,10 +56,9 @@ def on_clusters(*names):
 
 
 # pytest shares a fixture by the position of its parameter, so all lists start alike.
-_WITH_QUORUM = ("external", "stacked-ha") if FULL else ("external",)
+_WITH_QUORUM = ("external", "stacked-ha")
 on_clusters_with_several_members = on_clusters(*_WITH_QUORUM)
 on_all_clusters = on_clusters(*_WITH_QUORUM, "stacked")
-on_one_cluster_by_default = on_all_clusters if FULL else on_clusters("external")
 
 
 @pytest.fixture(scope="module")
@@ -172,7 +170,7 @@ def test_every_variable_in_the_kubeadm_files_is_filled_in(account):
         assert "${" not in str(documents)
 
 
-@on_one_cluster_by_default
+@on_all_clusters
 def test_a_second_start_leaves_a_configured_node_running(account):
     for node in (get_api_node(account), list_etcd_nodes(account)[0]):
         list_containers = "crictl ps --name 'etcd|kube-apiserver'"
@@ -182,7 +180,7 @@ def test_a_second_start_leaves_a_configured_node_running(account):
         assert read_expiry_dates(node) == expiry_dates
 
 
-@on_one_cluster_by_default
+@on_all_clusters
 def test_etcd_has_the_minor_version_that_kubeadm_installs(account):
     node = list_etcd_nodes(account)[0]
     manifest = (node.root / "etc/kubernetes/manifests/etcd.yaml").read_text()
@@ -190,7 +188,7 @@ def test_etcd_has_the_minor_version_that_kubeadm_installs(account):
     assert f"etcd Version: {minor}." in node.run("$ACCOUNT/real/etcd --version")
 
 
-@on_one_cluster_by_default
+@on_all_clusters
 def test_worker_joins_with_the_published_token(account):
     assert get_api_node(account).fire_timer("publish").returncode == 0
     (worker,) = account.boot(account.list_groups("Workers")[0])
@@ -199,7 +197,7 @@ def test_worker_joins_with_the_published_token(account):
     worker.terminate()
 
 
-@on_one_cluster_by_default
+@on_all_clusters
 def test_upgrade_finds_the_package_repository(account):
     sources = get_api_node(account).root / "etc/apt/sources.list.d/kubernetes.list"
     assert "https://pkgs.k8s.io/core:/stable:/v1.34/deb/ /" in sources.read_text()
@@ -212,7 +210,7 @@ def test_only_the_leader_backs_up_and_one_backup_a_day_is_kept(account):
     assert list_alarm_values(account, "BackupAlarm")[-1] == 1
 
 
-@on_one_cluster_by_default
+@on_all_clusters
 def test_failed_backup_fails_its_service_and_reaches_the_alarm(account):
     before = len(list_alarm_values(account, "BackupAlarm"))
     with account.fail_action("s3:PutObject"):
@@ -295,7 +293,7 @@ def test_certificates_are_renewed_before_they_expire(account):
     assert read_secret(account) == "value"
 
 
-@on_one_cluster_by_default
+@on_all_clusters
 def test_cluster_survives_the_loss_of_all_control_plane_nodes(account):
     ca = (get_api_node(account).root / "etc/kubernetes/pki/ca.crt").read_text()
     for node in account.list_nodes("ControlPlane"):
@@ -317,7 +315,7 @@ def test_replaced_member_has_the_data(account, lose_volume):
     assert keys.strip() == "/registry/secrets/default/kept"
 
 
-@on_one_cluster_by_default
+@on_all_clusters
 def test_damaged_backup_is_rejected_before_anything_stops(account, restore):
     bucket = account.folder / "s3/backupbucket"
     content = bytearray((bucket / account.list_backups()[0]).read_bytes())
@@ -330,7 +328,7 @@ def test_damaged_backup_is_rejected_before_anything_stops(account, restore):
     assert read_secret(account) == "value"
 
 
-@on_one_cluster_by_default
+@on_all_clusters
 def test_restore_needs_confirmation(account, restore):
     key = account.list_backups()[0]
     assert key in restore().output

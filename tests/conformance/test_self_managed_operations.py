@@ -1,8 +1,4 @@
-"""A booted stack replaces its instances and maintains etcd, while a client keeps writing.
-
-CI has one control plane node and three external members. CONFORMANCE_FULL adds three nodes with
-five external members, and three stacked nodes.
-"""
+"""A booted stack replaces its instances and maintains etcd, while a client keeps writing."""
 
 import json
 import re
@@ -16,7 +12,6 @@ import yaml
 
 from advisor.catalog import bundled
 from advisor.formats.writing import export
-from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import answer_preset
 from tests.support.fake_tools.call import ToolError
 from tests.support.stack_folders import StackFolder
@@ -36,6 +31,7 @@ from tests.support.stack_nodes.etcd import (
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go", "kubeadm", "kube-apiserver", "ip", "unshare"),
 ]
 
@@ -58,7 +54,7 @@ CLUSTERS = {
 }
 
 
-@pytest.fixture(scope="module", params=CLUSTERS if FULL else ["1+3"])
+@pytest.fixture(scope="module", params=CLUSTERS)
 def folder(request, tmp_path_factory):
     """The folder of a running cluster with one worker. Each test leaves the cluster healthy."""
     design = answer_preset("ha-kops", COMMON | CLUSTERS[request.param])
@@ -230,7 +226,6 @@ def test_nothing_is_defragmented_or_terminated_while_a_member_is_down(folder, ac
     assert f"etcd is not healthy at https://{member.address}:2379" in run.output
 
 
-@pytest.mark.skipif(not FULL, reason="Each paused member costs a timeout.")
 def test_a_member_without_a_quorum_reports_that_it_has_no_leader(folder, account):
     node, *others = list_etcd_nodes(account)
     with pause_etcd(others):
@@ -314,7 +309,6 @@ def test_a_whole_replacement_keeps_the_quorum_and_every_acknowledged_write(
     assert "encryption-provider-config" in read_config_map(folder, "kubeadm-config")
 
 
-@pytest.mark.skipif(not FULL, reason="It replaces the control plane nodes again.")
 def test_a_replacement_keeps_the_stored_version_of_an_upgrade_and_can_update_kube_proxy(
     folder, account
 ):

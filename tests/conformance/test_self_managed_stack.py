@@ -27,17 +27,17 @@ from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.model.design import Design
-from tests.conformance.sample_sizes import sample_size
 from tests.conformance.test_kubeadm import oracle, random_designs, verdicts_of
 from tests.support.oracles import cfn_lint
 from tests.support.programs import require_program
+from tests.support.sample_sizes import sample_size
 from tests.support.self_managed_stacks import Document, kubeadm_files, whole_scripts
 from tests.support.step_scripts import shellcheck
 from tests.unit.formats.cloudformation.test_export_self_managed import VARIANTS
 
 __all__ = ["oracle"]
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 CATALOG = bundled()
 LINTED_COUNT = sample_size("RANDOM_DESIGNS", default=3, full=15)

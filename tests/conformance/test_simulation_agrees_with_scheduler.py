@@ -21,14 +21,15 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.placement.simulation import SchedulingModel, build_scheduling_model
 from advisor.scheduling import Placement, count_nodes_at_least
-from tests.conformance.sample_sizes import sample_size
 from tests.support.manifests import Manifest, container, deployment
+from tests.support.sample_sizes import sample_size
 from tests.support.scheduler.cluster import SchedulerCluster
 from tests.support.scheduler.nodes import build_nodes
 from tests.support.scheduler.workloads import expand_manifests
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("etcd", "kube-apiserver", "kube-scheduler"),
 ]
 

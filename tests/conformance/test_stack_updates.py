@@ -13,7 +13,6 @@ from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.steps.lines import Command
-from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import ExportedFolder, answer_preset
 from tests.support.fake_tools.call import ToolError
 from tests.support.mock_aws import connect_to_mock, run_mock_aws
@@ -21,7 +20,7 @@ from tests.support.programs import require_program
 
 pytestmark = [
     pytest.mark.conformance,
-    pytest.mark.skipif(not FULL, reason="runs in make conformance-full"),
+    pytest.mark.long,
 ]
 
 NAME, REGION, WORKERS = "eks-standard", "eu-central-1", "nodes.pools[workers]"

@@ -24,7 +24,6 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.plan.resources import ResourceKind
 from advisor.rules import RuleBook
-from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.access_designs import OIDC, ROLES
 from tests.support.aws_services import sign_in
@@ -39,6 +38,7 @@ RULES = RuleBook.bundled(CATALOG)
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("tofu"),
 ]
 
@@ -98,10 +98,9 @@ OF_POOLS = ("kind", "instance_types", "min", "desired", "max", "spot_percent", "
             "taints", "labels", "root", "imds", "ssh")  # fmt: skip
 
 
-APPLIED = ["eks-standard", "eks-auto"]
+APPLIED = ["eks-standard", "eks-auto", "eks-private", "spot-saver", "single-nat", "own-spot-groups"]
 """Designs that are planned, applied and then taken over."""
-APPLIED += ["eks-private", "spot-saver", "single-nat", "own-spot-groups"] if FULL else []
-PLANNED = [e for e in (DESIGNS if FULL else ("own-groups", "half-spot")) if e not in APPLIED]
+PLANNED = [name for name in DESIGNS if name not in APPLIED]
 """Other designs that get a plan of their own, besides the shared plan of all designs."""
 
 
@@ -168,8 +167,7 @@ def test_the_applied_export_passes_check_and_can_be_taken_over(
             assert_imports_as((root / file).read_text("utf-8"), design)
             assert list_check_errors(root / file) <= planned_errors, file
         assert not planned_errors
-        if FULL:
-            tofu.run(root, "plan", "-detailed-exitcode")  # fails on drift
+        tofu.run(root, "plan", "-detailed-exitcode")  # fails on drift
 
         if name == APPLIED[0]:
             assert_teardown_lifts_the_protection(tofu, root)

@@ -20,7 +20,7 @@ from advisor.formats.terraform.editing.placement import list_text_edits, place_s
 from advisor.formats.terraform.editing.version_pins import Configuration
 from tests.support.opentofu import run_opentofu
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("tofu")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("tofu")]
 
 AUTH_MODE: Final = "access_config.authentication_mode"
 SHARED: Final = """\

@@ -4,7 +4,6 @@ from random import Random
 
 import pytest
 
-from tests.conformance.sample_sizes import sample_size
 from tests.support.hcl_expressions import (
     ERROR,
     UNKNOWN,
@@ -12,8 +11,9 @@ from tests.support.hcl_expressions import (
     evaluate_with_opentofu,
     generate_expression,
 )
+from tests.support.sample_sizes import sample_size
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("tofu")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("tofu")]
 
 BATCH_SIZE = 2_000
 EXPRESSIONS = sample_size("TERRAFORM_EXPRESSIONS", default=2_000, full=20_000)

@@ -8,7 +8,6 @@ from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.steps.lines import Command
-from tests.conformance.sample_sizes import FULL
 from tests.support.exported_folders import answer_preset
 from tests.support.mock_aws import connect_to_mock
 from tests.support.opentofu import run_opentofu
@@ -16,8 +15,8 @@ from tests.support.tool_models.bash import run_in_shell
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("tofu"),
-    pytest.mark.skipif(not FULL, reason="runs in make conformance-full"),
 ]
 
 GROUPS = "-target=aws_eks_node_group.workers"

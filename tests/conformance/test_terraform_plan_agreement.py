@@ -8,7 +8,7 @@ from advisor import api
 from tests.support import terraform_roots as roots
 from tests.support.root_module import write_module
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("tofu")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("tofu")]
 
 ROOTS = {
     "local modules": roots.LOCAL_MODULES,

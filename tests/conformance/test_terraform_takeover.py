@@ -10,11 +10,10 @@ from advisor.catalog import bundled
 from advisor.formats.importer import import_file
 from advisor.formats.live import LiveCluster, read_live
 from advisor.model import paths
-from tests.conformance.sample_sizes import FULL
 from tests.support.aws_services import sign_in
 from tests.support.takeover import plan_takeover
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("tofu", "git")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("tofu", "git")]
 
 REGION = "eu-west-1"
 ROLE = "arn:aws:iam::123456789012:role/existing"
@@ -223,7 +222,6 @@ def test_first_plan_only_imports_and_the_patch_updates_in_place(tofu, running, t
     }
 
 
-@pytest.mark.skipif(not FULL, reason="runs with make conformance-full")
 def test_design_from_an_earlier_release_only_imports(tofu, running, tmp_path):
     design, identities = running
     earlier = paths.replace(design, {"origin.resources": [], "origin.baseline": ""})

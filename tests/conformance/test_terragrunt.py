@@ -9,17 +9,14 @@ import subprocess
 import pytest
 
 from advisor.formats.terraform.terragrunt.sources import parse_source_url
-from tests.conformance.sample_sizes import FULL
 from tests.support.programs import require_program
 from tests.support.terragrunt_cases import CASES, MODULE, UNIT, UNIT_FOLDER, write_files
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 
 @pytest.fixture
 def run_terragrunt(tmp_path):
-    if not FULL:
-        pytest.skip("runs with: make conformance-full")
     program, tofu = require_program("terragrunt"), require_program("tofu")
     subprocess.run([require_program("git"), "init", "-q", tmp_path], check=True)
 

@@ -16,6 +16,7 @@ from tests.support.traefik import HOST, Traefik, run_traefik
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("etcd", "helm", "ip", "kube-apiserver", "traefik", "unshare"),
 ]
 

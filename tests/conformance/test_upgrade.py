@@ -10,7 +10,6 @@ import pytest
 from advisor import api
 from advisor.formats.writing import Export
 from advisor.versions import parse_major_minor
-from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.go_oracles import select_kops_release
 from tests.support.old_manifests import old_manifests
@@ -18,6 +17,7 @@ from tests.support.running_clusters import EKS_1_31, KOPS_1_30
 
 pytestmark = [
     pytest.mark.conformance,
+    pytest.mark.long,
     pytest.mark.needs("go"),
 ]
 
@@ -39,7 +39,7 @@ def test_kops_takes_every_step_that_it_can_run(tmp_path: Path) -> None:
     oldest, first_manifest = {"1.36": ("1.31", 20), "1.37": ("1.32", 23)}[select_kops_release()]
     files = _steps(tmp_path, "pinned", KOPS_1_30, oldest)
     minors, networks = (first_manifest, 26, 29), ("calico", "cilium", "amazonvpc")
-    starts = set(product(minors, networks) if FULL else zip(minors, networks, strict=True))
+    starts = set(product(minors, networks))
     for old in old_manifests():
         if (old.minor, old.network) in starts:
             files |= _steps(tmp_path, old.name.replace(" ", "-"), old.text, oldest)

@@ -16,7 +16,7 @@ from tests.support.opentofu import run_opentofu
 from tests.support.tool_models.bash import run_in_shell
 from tests.support.tool_models.shell import parse_flags, parse_minor
 
-pytestmark = [pytest.mark.conformance, pytest.mark.needs("tofu")]
+pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("tofu")]
 
 FILES = {
     "variables.tf": 'variable "release" {\n  default = "1.29"\n}\n',

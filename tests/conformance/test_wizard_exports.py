@@ -8,7 +8,6 @@ from advisor.evaluate import evaluate
 from advisor.formats.writing import export
 from advisor.rules import RuleBook
 from tests.benchmarks.against_release import generate_deployments
-from tests.conformance.sample_sizes import FULL
 from tests.support import oracles
 from tests.support.dates import TODAY
 from tests.tui.conftest import *  # noqa: F403 - the wizard's fixtures
@@ -23,7 +22,12 @@ JUDGES = {"kops": oracles.kops, "eksctl": oracles.eksctl, "cloudformation": orac
 
 
 @pytest.mark.parametrize(
-    ("target", "deployments"), [*((target, 0) for target in JUDGES), ("kops", 30 if FULL else 5)]
+    ("target", "deployments"),
+    [
+        *((target, 0) for target in JUDGES),
+        ("kops", 5),
+        pytest.param("kops", 30, marks=pytest.mark.long),
+    ],
 )
 async def test_enter_throughout_ends_in_files_that_the_tool_accepts(
     wizard, tmp_path, monkeypatch, target, deployments

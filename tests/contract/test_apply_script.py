@@ -234,7 +234,7 @@ STOPS = {"cluster stack", "node group stack", "pod association"}
 """eksctl cannot reuse the stack that these leave."""
 
 
-@pytest.mark.sample(stage=["quota", "network add-ons", "node group stack"])
+@pytest.mark.long(except_for={"stage": ["quota", "network add-ons", "node group stack"]})
 @pytest.mark.parametrize(
     ("target", "stage"),
     [(t, stage) for t in TARGETS for stage in (STAGES if t == "eksctl" else ["quota"])],
@@ -254,7 +254,7 @@ def test_a_half_failed_creation_resumes_or_says_what_to_delete(travel, target, s
     assert folder.read_state() == state
 
 
-@pytest.mark.sample(stop=["late"])
+@pytest.mark.long(except_for={"stop": ["late"]})
 @pytest.mark.parametrize("stop", ["early", "late"])
 @pytest.mark.parametrize("target", TARGETS)
 def test_a_creation_that_is_resumed_with_a_later_export_ends_as_that(

@@ -30,7 +30,7 @@ from advisor.store.project import Project
 from advisor.tui.application.app import AdvisorApp
 from advisor.tui.application.startup import prepare_wizard
 from advisor.tui.editing.open_design import OpenDesign
-from tests.conformance import sample_sizes
+from tests.support.sample_sizes import is_exhaustive
 from tests.unit.recommend.sessions import get_context
 
 pytestmark = pytest.mark.slow
@@ -105,7 +105,7 @@ def iter_new_designs(context, environment):
     yield from (DesignStore(context.home).load(name).design for name in ("p-recommended", "a"))
 
 
-@settings(max_examples=20 if sample_sizes.FULL else 2)
+@settings(max_examples=20 if is_exhaustive() else 2)
 @example(
     user={},
     team={"staging": FULL | {"goals": {"compliance": ["nist", "pci"]}}},

@@ -145,7 +145,7 @@ def test_settings_that_a_tool_does_not_apply_literally(preset, tool, changes):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(pods=[5, 60, 1_000])
+@pytest.mark.long(except_for={"pods": [5, 60, 1_000]})
 @pytest.mark.parametrize("pods", WORKLOAD_PODS)
 def test_proposals(pods):
     vcpus, memory = get_default_pod_requests(bundled())

@@ -225,24 +225,25 @@ def to_plain_text(output):
     return " ".join(text.replace("\\", "").split())
 
 
+def alternate_inputs(inputs, index):
+    """Yield each input with its marks. The inputs take turns in CI."""
+    for position, reference in enumerate(inputs):
+        yield reference, () if position == index % len(inputs) else pytest.mark.long
+
+
 def pytest_generate_tests(metafunc):
-    """Run each output and tool on alternating inputs, or on both with --exhaustive."""
-
-    def select(inputs, index):
-        return inputs if metafunc.config.getoption("exhaustive") else [inputs[index % len(inputs)]]
-
     if "output" in metafunc.fixturenames:
         cases = [
-            pytest.param(output, reference, id=output.arguments.format(reference))
+            pytest.param(output, reference, id=output.arguments.format(reference), marks=marks)
             for index, output in enumerate(OUTPUTS)
-            for reference in select(output.inputs, index)
+            for reference, marks in alternate_inputs(output.inputs, index)
         ]
         metafunc.parametrize(("output", "reference"), cases)
     elif "tool" in metafunc.fixturenames:
         cases = [
-            (tool, reference)
+            pytest.param(tool, reference, marks=marks)
             for index, tool in enumerate(MCP_ARGUMENTS)
-            for reference in select((TERRAFORM, DENIED), index)
+            for reference, marks in alternate_inputs((TERRAFORM, DENIED), index)
         ]
         metafunc.parametrize(("tool", "reference"), cases)
 

@@ -287,7 +287,7 @@ def list_names(use_case):
 
 
 def put_check_first(use_cases):
-    """`make test` runs only the first case, and `check` is quick."""
+    """Only the first case counts as fast, and `check` is quick."""
     return sorted(use_cases, key=lambda name: name != "check")
 
 

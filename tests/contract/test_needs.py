@@ -164,7 +164,7 @@ def call_form(values):
 
 
 @pytest.mark.slow(except_first=True)
-@pytest.mark.sample(seed=range(3))
+@pytest.mark.long(except_for={"seed": range(3)})
 @pytest.mark.parametrize("seed", range(8))
 @pytest.mark.parametrize("call", [call_api, call_command, call_tool, call_form])
 def test_every_front_end_hands_on_the_same_needs(call, seed):

@@ -40,7 +40,7 @@ pytestmark = pytest.mark.slow
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     is_exhaustive = metafunc.config.getoption("exhaustive")
     if "manifest" in metafunc.fixturenames:
-        metafunc.parametrize("manifest", MANIFESTS if is_exhaustive else SAMPLE)
+        metafunc.parametrize("manifest", MANIFESTS)
     if "number" in metafunc.fixturenames:
         metafunc.parametrize("number", range(cases.DESIGNS) if is_exhaustive else SAMPLED_DESIGNS)
 
@@ -76,12 +76,14 @@ def iter_unmarked_changes(design: Design, *, with_report: bool = False) -> Itera
             yield f"{'+' if (place, text) in after else '-'} {place}: {text}"
 
 
+@pytest.mark.long(except_for={"manifest": SAMPLE})
 def test_manifest_with_its_report(manifest):
     design = load(MANIFESTS[manifest], get_context()).design
     changes = list(iter_unmarked_changes(design, with_report=True))
     assert not changes, "\n".join(changes)
 
 
+@pytest.mark.long(except_for={"manifest": SAMPLE})
 def test_mutants_of_a_manifest(manifest, tmp_path, request):
     text, file = MANIFESTS[manifest].read_text("utf-8"), tmp_path / "cluster.yaml"
     changes, seen = [], []

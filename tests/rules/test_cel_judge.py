@@ -144,13 +144,13 @@ def expressions(rule):
 
 def pytest_generate_tests(metafunc):
     is_exhaustive = metafunc.config.getoption("exhaustive")
-    if "preset" in metafunc.fixturenames:
-        metafunc.parametrize("preset", presets.names() if is_exhaustive else SAMPLED_PRESETS)
     if "seed" in metafunc.fixturenames:
         metafunc.parametrize("seed", range(30 if is_exhaustive else 2))
 
 
 @pytest.mark.slow
+@pytest.mark.long(except_for={"preset": SAMPLED_PRESETS})
+@pytest.mark.parametrize("preset", presets.names())
 def test_every_condition_and_placeholder(preset):
     sources = sorted({each for rule in whole_book().rules for each in expressions(rule)})
     assert differences(sources, cases_of(preset)) == []

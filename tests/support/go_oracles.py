@@ -1,6 +1,6 @@
 """Compile the oracles that are written in Go.
 
-Run as a module, this builds those that ``make conformance`` uses. Others are built on first use.
+Run as a module, this builds those that CI uses. Others are built on first use.
 """
 
 from __future__ import annotations
@@ -185,9 +185,9 @@ def build_oracle(name: str) -> Path:
 
 
 def build_default_oracles() -> None:
-    """Build what ``make conformance`` uses, and warn of each oracle that is refused."""
+    """Build what CI uses, and warn of each oracle that is refused."""
     eksctl, kops = f"eksctl-{select_eksctl_release()}", f"kops-{select_kops_release()}"
-    for name in ("etcd", "kubeadm", "capa", eksctl, kops, "controller"):
+    for name in (eksctl, kops):
         build_oracle(name)
     consequences = {
         "eksctl-0.230": "eksctl 0.215 checks the exports instead.",

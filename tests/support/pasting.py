@@ -12,7 +12,7 @@ from tempfile import mkdtemp
 from typing import NamedTuple
 
 from advisor.formats.steps.command_blocks import format_block
-from tests.conformance.sample_sizes import FULL
+from tests.support.sample_sizes import is_exhaustive
 from tests.support.step_scripts import open_terminal
 
 _INTERACTIVE = {"bash": ("--norc", "--noediting", "-i"), "zsh": ("--no-rcs", "--no-zle", "-i")}
@@ -67,9 +67,9 @@ def paste_with_each_failure(
 
 
 def _choose_calls(calls: Sequence[str]) -> list[int]:
-    """CI fails only the first of the calls that repeat for each add-on or node group."""
+    """Return the calls to fail. The small sample has the first of those that repeat."""
     kinds = [call.split()[:3] for call in calls]
-    return [at for at, kind in enumerate(kinds) if FULL or kinds.index(kind) == at]
+    return [at for at, kind in enumerate(kinds) if is_exhaustive() or kinds.index(kind) == at]
 
 
 def _paste(shell: str, planned: Sequence[Paste], folder: Path, is_missing: bool) -> list[Paste]:

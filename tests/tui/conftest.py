@@ -11,7 +11,6 @@ from pathlib import Path
 
 import pytest
 from syrupy.assertion import SnapshotAssertion
-from textual.pilot import Pilot
 
 from advisor import presets
 from advisor.catalog import Catalog, bundled
@@ -35,7 +34,6 @@ from advisor.tui import WizardContext
 from advisor.tui.application.app import AdvisorApp
 from tests.support.dates import TODAY
 from tests.support.snapshots import TextSnapshot
-from tools.wizard_screen import is_input_held, wait_for_screen
 
 
 @pytest.fixture(autouse=True)
@@ -54,20 +52,6 @@ def derivations(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[threading.Thre
     monkeypatch.setattr(Deriver, "build_ideal", record)
     yield threads
     assert not callers, "The interface thread derived a design."
-
-
-@pytest.fixture(autouse=True)
-def wait_for_held_keys(monkeypatch: pytest.MonkeyPatch) -> None:
-    """``Pilot.press`` returns once its keys are handled, but does not know that they can wait."""
-    press = Pilot.press
-
-    async def press_and_wait(pilot: Pilot, *keys: str) -> None:
-        for key in keys:
-            await press(pilot, key)
-            if is_input_held(pilot.app):
-                await wait_for_screen(pilot)
-
-    monkeypatch.setattr(Pilot, "press", press_and_wait)
 
 
 @pytest.fixture

@@ -264,9 +264,9 @@ def test_one_cause_is_one_row_whose_place_follows_the_environment(prepare, envir
     assert sum(f.rule == "AZ-004" for p in problems for f in p.findings) <= 1
 
 
+@pytest.mark.parametrize("with_savings", [False, pytest.param(True, marks=pytest.mark.long)])
 @pytest.mark.parametrize("preset", presets.names())
-def test_no_row_of_a_preset_is_cut(prepare, request, preset):
-    with_savings = request.config.getoption("exhaustive")
+def test_no_row_of_a_preset_is_cut(prepare, preset, with_savings):
     problems, evaluation = list_problems(
         prepare(None), presets.load(preset), with_savings=with_savings
     )

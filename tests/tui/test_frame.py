@@ -31,7 +31,7 @@ async def check_frame(pilot) -> str:
 
 
 @pytest.mark.slow
-@pytest.mark.sample(size=[(80, 24)])
+@pytest.mark.long(except_for={"size": [(80, 24)]})
 @pytest.mark.parametrize("size", [(80, 24), (200, 55)])
 async def test_every_screen_has_a_button_and_a_short_list_of_keys(tmp_path, size):
     opening = prepare_wizard(api.Context.create(at=TODAY, home=tmp_path), None, InputOptions())

@@ -142,7 +142,7 @@ def test_a_copy_of_a_node_group_with_the_longest_name_gets_a_valid_one():
 
 
 @pytest.mark.slow
-@pytest.mark.sample(pods=[100])
+@pytest.mark.long(except_for={"pods": [100]})
 @pytest.mark.parametrize("pods", [30, 100, 600])
 def test_each_type_that_looks_cheaper_than_the_recommended_one_has_a_reason(build_screen, pods):
     for proposal in api.propose(pods=pods).proposals.fitting:

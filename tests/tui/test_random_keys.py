@@ -155,7 +155,7 @@ async def test_random_keys_before_the_engine_cause_no_error(
 
 
 @pytest.mark.slow
-@pytest.mark.sample(seed=range(2))
+@pytest.mark.long(except_for={"seed": range(2)})
 @pytest.mark.parametrize("seed", range(len(SIZES)))
 async def test_random_start_screen_actions_lose_no_design(calls, wizard, store, request, seed):
     texts, dice = _save_marked_designs(store), random.Random(seed)

@@ -105,7 +105,7 @@ def test_half_a_dollar_is_rounded_alike_everywhere():
 
 
 @pytest.mark.slow
-@pytest.mark.sample(needs=[(), ("development", 20)])
+@pytest.mark.long(except_for={"needs": [(), ("development", 20)]})
 @pytest.mark.parametrize("needs", [(), ("production", 10), ("development", 20)])
 def test_problems_does_not_contradict_an_untouched_design(needs):
     for suggestion in suggest(*needs)[0].designs:

@@ -102,7 +102,6 @@ def test_reader_that_left_is_no_error_to_report() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not FULL_DISK.exists(), reason="no /dev/full on this system")
 def test_full_disk_is_named() -> None:
     with FULL_DISK.open("w") as full:
         done = subprocess.run(

@@ -1,10 +1,9 @@
-"""Every conformance test runs in `make conformance` or `make conformance-full`.
-
-Both targets select the marker in one folder, and differ only in ``sample_sizes.FULL``.
-"""
+"""The make targets select their tiers, and no conformance test is left outside all of them."""
 
 import ast
+import os
 import re
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -15,29 +14,35 @@ MARKER = re.compile(r"(?m)^(pytestmark = \[?|    |@)pytest\.mark\.conformance")
 
 
 def list_unreachable_conditions(source):
-    """Return the code that skips tests, or sizes them, by something that neither target sets."""
-    nodes = list(ast.walk(ast.parse(source)))
-    skipped_unless_full = {
-        child
-        for node in nodes
-        if isinstance(node, ast.If) and ast.unparse(node.test) == "not FULL"
-        for statement in node.body
-        for child in ast.walk(statement)
-    }
-    unreachable = []
-    for node in nodes:
-        if isinstance(node, ast.Call) and ast.unparse(node.func) == "pytest.mark.skipif":
-            is_unreachable = ast.unparse(node.args[0]) != "not FULL"
-        elif isinstance(node, ast.Call) and ast.unparse(node.func) == "pytest.skip":
-            is_unreachable = node not in skipped_unless_full
-        elif isinstance(node, ast.Attribute):
-            is_marker = ast.unparse(node) in ("pytest.mark.skip", "pytest.mark.sample")
-            is_unreachable = is_marker or node.attr == "exhaustive"
-        else:
-            is_unreachable = isinstance(node, ast.Constant) and node.value == "exhaustive"
-        if is_unreachable:
-            unreachable.append(ast.unparse(node))
-    return unreachable
+    """Return the code that skips tests. Only a missing program may, through ``needs``."""
+    nodes = ast.walk(ast.parse(source))
+    names = [ast.unparse(node) for node in nodes if isinstance(node, ast.Attribute | ast.Call)]
+    return [name for name in names if name.startswith(("pytest.skip(", "pytest.mark.skip"))]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "expected"),
+    [
+        ("test", ["--tier=main"]),
+        ("test-ci", ["--tier=ci"]),
+        ("test-long EXHAUSTIVE=0 FAILED=0", ["--tier=long"]),
+        ("test-long TESTS=tests/tui", ["--tier=long", "tests/tui"]),
+        ("test-long FAILED=1", ["--tier=long", "--tier=all", "--last-failed"]),
+        ("test-long EXHAUSTIVE=1", ["--exhaustive"]),
+        ("test-slow", ["--tier=ci", "--tier=long"]),
+        ("test-rest", ["--tier=ci", "--tier=long"]),
+        ("test-all", ["--exhaustive"]),
+        ("conformance", ["--tier=all", "tests/conformance"]),
+        ("conformance-full CONFORMANCE=tests/a.py", ["--exhaustive", "tests/a.py"]),
+    ],
+)
+def test_a_target_selects_its_cases(arguments, expected):
+    command = ["make", "--dry-run", *arguments.split()]
+    environment = {"PATH": os.environ["PATH"]}  # without the variables of the make that runs this
+    output = subprocess.check_output(command, cwd=TESTS.parent, env=environment, text=True)
+    assert (
+        re.findall(r" (--tier=\w+|--exhaustive|--last-failed(?= )|tests/\S+)", output) == expected
+    )
 
 
 @pytest.mark.slow
@@ -58,14 +63,11 @@ def test_no_conformance_test_depends_on_a_condition_that_no_target_meets():
 @pytest.mark.parametrize(
     ("source", "is_reachable"),
     [
-        ("if not FULL: pytest.skip()", True),
-        ("pytest.mark.skipif(not FULL)", True),
+        ("pytestmark = pytest.mark.long", True),
+        ("pytest.mark.needs('go')", True),
         ("if not os.environ.get('SLOW'): pytest.skip()", False),
         ("pytest.mark.skipif('SLOW' not in os.environ)", False),
         ("pytestmark = pytest.mark.skip", False),
-        ("pytest.mark.sample(seed=[0])", False),
-        ("count = 9 if config.option.exhaustive else 0", False),
-        ("count = 9 if config.getoption('exhaustive') else 0", False),
     ],
 )
 def test_conditions_are_recognized(source, is_reachable):

@@ -76,7 +76,7 @@ def every_design(
             yield compute_objectives(found)
 
 
-@pytest.mark.sample(seed=range(3))
+@pytest.mark.long(except_for={"seed": range(3)})
 @pytest.mark.parametrize("seed", range(15))
 def test_no_design_beats_the_front(seed: int) -> None:
     chance = random.Random(seed)
@@ -110,7 +110,7 @@ def best_of_all(its: DesignSearch, judgement: SearchContext | None = None) -> li
     return [point.figures for point in keep_non_dominated(ObjectivePoint(*each) for each in every)]
 
 
-@pytest.mark.sample(seed=[2])
+@pytest.mark.long(except_for={"seed": [2]})
 @pytest.mark.parametrize("seed", range(3))
 def test_a_rule_that_reads_everything_leaves_the_front_exact(tmp_path: Path, seed: int) -> None:
     design = presets.load(("eks-standard", "ha-kops")[seed % 2])

@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.conformance.sample_sizes import FULL
 from tests.support.fake_tools.failover_account import RecoveryPoint, RegionalStack
 from tests.support.fake_tools.toolbox import ScriptRun
 from tests.support.two_regions import (
@@ -136,7 +135,8 @@ FAILURES = [
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("failing", "state"), FAILURES if FULL else FAILURES[3::3])
+@pytest.mark.long(except_for={"failing": [call for call, _ in FAILURES[3::3]]})
+@pytest.mark.parametrize(("failing", "state"), FAILURES)
 def test_a_failed_step_says_what_remains_and_a_second_run_completes(
     tmp_path: Path, failing: str, state: str
 ) -> None:

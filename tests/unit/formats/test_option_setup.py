@@ -26,7 +26,6 @@ from advisor.report.wording.effects import describe_option
 from advisor.report.wording.setup import explain_setup
 from advisor.rules import RuleBook
 from advisor.session import Session
-from tests.conformance import sample_sizes
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
@@ -38,7 +37,8 @@ CLUSTERS = [
     ("eks-standard", "cloudformation"),
     ("ha-kops", "capa"),
     ("ha-kops", "kubeadm"),
-    *([("eks-standard", "capa"), ("ha-kops", "cloudformation")] if sample_sizes.FULL else []),
+    ("eks-standard", "capa"),
+    ("ha-kops", "cloudformation"),
 ]
 
 FEW_ADDONS = {
@@ -120,11 +120,12 @@ def compare_files(setups: dict[str, Setup], files: dict[str, str]) -> Iterator[s
             yield f"{name} is said to have no effect, but changes a file"
 
 
-@pytest.mark.slow
+@pytest.mark.long
+@pytest.mark.parametrize("has_few_addons", [True, False])
 @pytest.mark.parametrize(("preset", "tool"), CLUSTERS)
-def test_every_option_says_what_the_export_does(preset: str, tool: str) -> None:
+def test_every_option_says_what_the_export_does(preset, tool, has_few_addons) -> None:
     session = open_session(preset, tool)
-    if tool != "kops" and not sample_sizes.FULL:
+    if has_few_addons:
         session.replace(paths.replace(session.design, FEW_ADDONS), "Fewer add-ons")
     offered = decisions.list_offered_decisions(session.design)
     questions = [each for each in offered if is_platform_question(each, session.design)]

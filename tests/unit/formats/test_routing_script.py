@@ -8,7 +8,6 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.conformance.sample_sizes import FULL
 from tests.support.two_regions import (
     ACTIVE_ACTIVE,
     HOST,
@@ -155,7 +154,8 @@ FAILURES = [" apply ", "list-resource-record", " deploy ", "describe-stacks", " 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("failing", FAILURES if FULL else FAILURES[2::2])
+@pytest.mark.long(except_for={"failing": FAILURES[2::2]})
+@pytest.mark.parametrize("failing", FAILURES)
 def test_a_second_run_completes_a_failed_one(tmp_path: Path, failing: str) -> None:
     regions = deploy(tmp_path, WITHOUT_VOLUMES)
     run = regions.run(PRIMARY, SCRIPT, *CHECKED, FAKE_FAILURE=failing)

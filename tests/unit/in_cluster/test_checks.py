@@ -1,6 +1,5 @@
 """Each check reports its fault at the object, and stays silent on working or unknown values."""
 
-import os
 import random
 from functools import cache
 from io import BytesIO
@@ -17,6 +16,7 @@ from advisor.formats.workloads.collector import ObjectCollector
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.design_fields import fill_design
 from advisor.in_cluster.findings import find_problems, load_check_definitions
+from tests.support.sample_sizes import is_exhaustive
 
 DATA = yaml.load(Path(__file__).with_name("cases.yaml").read_text(), yaml.CSafeLoader)
 CHECKED_IN_TERRAFORM = {"K8S-028", "K8S-048", "K8S-061", "K8S-080", "K8S-087"}
@@ -103,7 +103,7 @@ def test_values_of_the_wrong_type_raise_nothing(name):
     documents = list(yaml.load_all(DATA["objects"][name], yaml.CSafeLoader))
     for parent, key in list(iter_fields(documents)):
         original = parent[key]
-        for value in junk if os.environ.get("CONFORMANCE_FULL") else [draw.choice(junk)]:
+        for value in junk if is_exhaustive() else [draw.choice(junk)]:
             parent[key] = value
             problems = check_objects(yaml.dump_all(documents, Dumper=yaml.CSafeDumper))
             assert all(each.message and each.remedy for each in problems)

@@ -93,7 +93,7 @@ def test_the_catalog_gives_each_type_the_labels_of_the_reference():
 
 
 @pytest.mark.slow
-@pytest.mark.sample(seed=range(6))
+@pytest.mark.long(except_for={"seed": range(6)})
 @pytest.mark.parametrize("seed", range(40))
 def test_a_proposal_satisfies_a_random_selector_or_no_type_does(seed, tmp_path):
     rng = random.Random(seed)

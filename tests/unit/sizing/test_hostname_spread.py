@@ -104,7 +104,7 @@ def build_spread_deployment(name, replicas, skew):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(seed=[0])
+@pytest.mark.long(except_for={"seed": [0]})
 @pytest.mark.parametrize("seed", range(3))
 def test_every_platform_is_proposed(tmp_path, seed):
     pick = random.Random(seed).choice

@@ -242,7 +242,7 @@ OLD = list(old_manifests())
 
 
 @pytest.mark.slow
-@pytest.mark.sample(first=range(0, 20, 6))
+@pytest.mark.long(except_for={"first": range(0, 20, 6)})
 @pytest.mark.parametrize("first", range(20))
 def test_all_steps_of_an_old_manifest_leave_a_file_that_the_tool_takes(upgrade, first: int) -> None:
     for old in OLD[first::20]:

@@ -24,7 +24,7 @@ SHAPES = {
 }
 
 
-@pytest.mark.sample(shape=["late node groups", "a second config"])
+@pytest.mark.long(except_for={"shape": ["late node groups", "a second config"]})
 @pytest.mark.parametrize("shape", SHAPES)
 def test_a_creation_that_fails_early_is_completed_also_from_reformatted_files(tmp_path, shape):
     folder = AppliedFolder(tmp_path, "eksctl", answer_preset(*SHAPES[shape]))

@@ -28,7 +28,7 @@ def iter_alternatives(design):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(preset=["ha-kops", "eks-auto", "spot-saver"])
+@pytest.mark.long(except_for={"preset": ["ha-kops", "eks-auto", "spot-saver"]})
 @pytest.mark.parametrize("preset", presets.names())
 def test_giving_the_first_answer_again_restores_the_design(preset):
     design = presets.load(preset)

@@ -44,7 +44,7 @@ def get_total(row):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(seed=[0])
+@pytest.mark.long(except_for={"seed": [0]})
 @pytest.mark.parametrize("seed", range(4))
 def test_a_higher_budget_is_met_if_a_lower_one_is_and_the_closest_is_the_cheapest_row(seed):
     luck = random.Random(seed)

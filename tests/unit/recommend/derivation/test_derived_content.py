@@ -58,7 +58,7 @@ def test_a_restore_test_is_expected_only_once_one_was_recorded(tool):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(vcpus=[30])
+@pytest.mark.long(except_for={"vcpus": [30]})
 @pytest.mark.parametrize("vcpus", [12, 30, 120])
 @pytest.mark.parametrize("environment", ["staging", "production"])
 def test_graviton_saves_what_the_answer_saves(environment, vcpus):

@@ -42,7 +42,7 @@ def test_the_cheapest_nodes_stay_if_they_fit_or_none_do(vcpus, errors):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(environment=["production"])
+@pytest.mark.long(except_for={"environment": ["production"]})
 @pytest.mark.parametrize("environment", ["production", "staging"])
 @pytest.mark.parametrize("tool", ["kops", "eksctl"])
 def test_every_smaller_workload_fits_too(tool, environment):

@@ -46,7 +46,7 @@ def list_types(design):
 
 
 @pytest.mark.slow
-@pytest.mark.sample(region=["eu-central-1"])
+@pytest.mark.long(except_for={"region": ["eu-central-1"]})
 @pytest.mark.parametrize(
     ("vcpus", "gib", "region"),
     [(0.2, 0.4, "eu-central-1"), (0.5, 2, "us-west-2"), (0.1, 0.25, "ap-northeast-2")],
@@ -75,7 +75,7 @@ def test_an_exact_fit_is_taken_and_says_so():
 
 
 @pytest.mark.slow
-@pytest.mark.sample(seed=[1, 3])
+@pytest.mark.long(except_for={"seed": [1, 3]})
 @pytest.mark.parametrize("seed", range(8))
 def test_no_add_on_answer_changes_a_type(seed, tmp_path):
     design = propose(draw_answers(seed, tmp_path, with_manifests=seed % 4 == 3)).recommended

@@ -24,7 +24,7 @@ def wishes(pods: int, **more: Any) -> DesignRequirements:
     return DesignRequirements(pods, pods * vcpus, pods * memory, "eu-central-1", **more)
 
 
-@pytest.mark.sample(pods=[5, 400])
+@pytest.mark.long(except_for={"pods": [5, 400]})
 @pytest.mark.parametrize("pods", LOADS)
 def test_every_proposal_carries_its_load_and_cannot_be_made_cheaper(pods: int) -> None:
     whole = propose(wishes(pods), by())
