@@ -34,7 +34,7 @@ def changed(diff: str) -> list[str]:
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_diff_of_the_own_file(run: Run, weave: Path) -> None:
     before = weave.read_text()
     done = run("advise", "weave.yaml", "--rule", "NET-016")
@@ -86,7 +86,7 @@ managedNodeGroups:
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_version_is_raised_only_when_its_rule_is_named(run: Run, tmp_path: Path) -> None:
     (tmp_path / "old.yaml").write_text(EKSCTL.replace("1.36", "1.31"))
     assert run("advise", "old.yaml").out == ""
@@ -139,7 +139,7 @@ def test_errors_of_the_file_that_stay_say_what_to_write(run: Run, tmp_path: Path
     assert "Remediation: Change the value to true or false." in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_warnings_of_the_file_that_stay_are_named_where_warnings_are_asked_for(
     run: Run, tmp_path: Path
 ) -> None:
@@ -159,7 +159,7 @@ def test_karpenter_stays_where_the_file_does_not_show_its_pools(run: Run, tmp_pa
     assert not any("karpenter" in line for line in changed(done.out))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_what_the_tool_would_refuse_beside_the_rest_of_the_file_is_not_done(
     run: Run, tmp_path: Path, home: Path
 ) -> None:
@@ -184,7 +184,7 @@ def test_a_disk_gets_the_size_that_eksctl_wants_beside_its_encryption(
     assert "EKSCTL-302" not in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_named_rule_is_fixed_although_the_account_default_is_unknown(
     run: Run, tmp_path: Path
 ) -> None:
@@ -202,7 +202,7 @@ def test_logs_that_are_kept_are_kept(run: Run, tmp_path: Path) -> None:
     assert "enableTypes: [audit, scheduler, api, authenticator]" in done.out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_json_stays_json(run: Run, tmp_path: Path) -> None:
     tree = yaml.safe_load(EKSCTL.replace("1.36", "1.31"))
     (tmp_path / "old.json").write_text(json.dumps(tree, indent=2))
@@ -219,7 +219,7 @@ def test_nothing_to_change(run: Run, tmp_path: Path) -> None:
     assert "The file needs no automatic changes." in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_in_place_and_elsewhere(run: Run, weave: Path, tmp_path: Path) -> None:
     assert run("advise", "weave.yaml", "--rule", "NET-016", "-o", "better.yaml").code == 0
     better = (tmp_path / "better.yaml").read_text()
@@ -256,7 +256,7 @@ def test_errors_that_need_a_decision_are_left(run: Run, tmp_path: Path) -> None:
     assert "1 error remaining in the file" in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_imported_design(run: Run, home: Path, weave: Path) -> None:
     del home
     run("import", "weave.yaml", "--name", "shop")
@@ -370,7 +370,7 @@ OWN_NODES = """\
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_advice_that_the_file_cannot_take_is_given_all_the_same(run: Run, tmp_path: Path) -> None:
     (tmp_path / "shop.yaml").write_text(TEMPLATE + OWN_NODES)
     done = run("advise", "shop.yaml")
@@ -384,7 +384,7 @@ def test_advice_that_the_file_cannot_take_is_given_all_the_same(run: Run, tmp_pa
     assert unfixed["manual_fix"]["changes"][0]["new"] == "al2023"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_what_the_file_can_take_is_in_the_diff_beside_what_it_cannot(
     run: Run, tmp_path: Path
 ) -> None:
@@ -419,7 +419,7 @@ def _group(tmp_path: Path, group: str, version: str = "1.32") -> Path:
     return path
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_group_that_runs_gets_another_one_beside_it(run: Run, tmp_path: Path) -> None:
     _group(
         tmp_path,
@@ -454,7 +454,7 @@ def _kops(tmp_path: Path, *changes: tuple[str, str]) -> None:
     (tmp_path / "web.yaml").write_text(text)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_kubernetes_goes_one_minor_or_is_left_to_upgrade(run: Run, tmp_path: Path) -> None:
     _kops(tmp_path, ('kubernetesVersion: "1.36.8"', 'kubernetesVersion: "1.30.8"'))
     done = run("advise", "web.yaml", "--rule", "UPG-005")
@@ -468,7 +468,7 @@ def test_kubernetes_goes_one_minor_or_is_left_to_upgrade(run: Run, tmp_path: Pat
     assert "plan it with k8s-advisor upgrade" in " ".join(done.err.split())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_what_docker_was_told_is_told_containerd(run: Run, tmp_path: Path) -> None:
     docker = (
         "  docker:\n    registryMirrors: [https://mirror.example.org]\n"
@@ -494,7 +494,7 @@ def test_masters_on_a_bid_price_lose_it(run: Run, tmp_path: Path) -> None:
     assert changed(done.out) == ['-  maxPrice: "0.05"'] * 3
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_template_gives_a_changed_group_another_name(run: Run, tmp_path: Path) -> None:
     group = (
         "  Nodes:\n    Type: AWS::EKS::Nodegroup\n    Properties:\n"
@@ -509,8 +509,7 @@ def test_a_template_gives_a_changed_group_another_name(run: Run, tmp_path: Path)
     assert "+      NodegroupName: web-al2023" in changed(done.out)
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"first": range(0, 20, 3)})
+@pytest.mark.long
 @pytest.mark.parametrize("first", range(20))
 def test_advice_on_an_old_manifest_is_for_the_cluster_that_is_there(
     run: Run, tmp_path: Path, first: int

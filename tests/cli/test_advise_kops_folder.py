@@ -23,6 +23,7 @@ def read_documents(*paths):
     return [document for path in paths for document in yaml.safe_load_all(Path(path).read_text())]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("options", [("--rule", "SEC-001"), ("--saving", "instance-type:nodes")])
 def test_each_edit_goes_to_the_file_of_its_document(run, options):
     groups = f"---\n# The instance groups\n{CONTROL_PLANE}---\n{NODES}"
@@ -42,6 +43,7 @@ def test_a_misspelled_key_is_corrected_in_its_own_file(run):
     assert read_documents("kops/c.yaml")[0]["spec"]["machineType"] == "r5.2xlarge"
 
 
+@pytest.mark.long
 def test_another_cluster_in_the_same_files_is_kept(run):
     other = TEXT.replace("shop.example.com", "blog.example.com").split("---\n")
     clusters = "---\n".join((CLUSTER, other[0]))
@@ -54,6 +56,7 @@ def test_another_cluster_in_the_same_files_is_kept(run):
     assert Path("kops/groups.yaml").read_text() == edited
 
 
+@pytest.mark.long
 def test_encryption_is_enabled_only_by_name_and_with_the_step_that_creates_its_secret(run):
     Path("one.yaml").write_text(TEXT)
     unnamed = run("fix", "one.yaml")
@@ -64,6 +67,7 @@ def test_encryption_is_enabled_only_by_name_and_with_the_step_that_creates_its_s
     assert "kops create secret encryptionconfig" in " ".join((done.out + done.err).split())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_located", [True, False])
 def test_a_saved_import_is_written_back_to_the_file_of_each_document(run, is_located):
     write_folder({"a.yaml": CLUSTER, "b.yaml": CONTROL_PLANE, "c.yaml": NODES})

@@ -36,7 +36,7 @@ def test_a_pipe_without_answers_saves_nothing(run: Run, home: Path) -> None:
     assert DesignStore(home).names() == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_to_the_end_with_every_answer_kept(run: Run, home: Path) -> None:
     done = run("ask", "ha-kops", "--name", "mine", stdin="\n" * 500)
     assert done.code == ExitCode.OK
@@ -45,7 +45,7 @@ def test_to_the_end_with_every_answer_kept(run: Run, home: Path) -> None:
     assert f"Question {count} of {count}" in done.out, "the last question is the last one"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_all_asks_more(run: Run) -> None:
     few = run("ask", "ha-kops", stdin="\n" * 500).out.count("\nQuestion ")
     many = run("ask", "ha-kops", "--all", stdin="\n" * 500).out.count("\nQuestion ")
@@ -188,8 +188,7 @@ def test_answers_and_design_cannot_come_from_one_pipe(run: Run) -> None:
     assert "Cannot read the design from stdin" in done.err
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"design": ["2016-true-ha", "eks-auto"]})
+@pytest.mark.long
 @pytest.mark.parametrize("design", ["2016-true-ha", "eks-auto", "spot-saver"])
 def test_lines_are_short_enough_for_any_terminal(run: Run, design: str) -> None:
     done = run("ask", design, "--all", stdin="?\n\n" * 500)
@@ -228,7 +227,7 @@ def test_shares_that_do_not_add_up_are_refused_by_the_design() -> None:
         apply_changes(load("ha-kops"), {"nodes.pools[workers].purchase": {"on-demand": 90}})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_external_etcd_subnets_and_taints_can_be_typed(run: Run, home: Path, monkeypatch) -> None:
     answers = {
         "etcd topology": "external",

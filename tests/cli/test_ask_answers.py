@@ -33,7 +33,7 @@ def test_recommended_asks_nothing_and_keeps_the_fixed_answers(run, home):
     assert (design.control_plane.count, design.provisioner.tool) == (3, "kops")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_missed_budget_is_named_and_never_called_met(run, home):
     done, _ = ask(run, home, "eks-standard", "budget=900")
     text = " ".join((done.out + done.err).split())
@@ -135,7 +135,7 @@ def iter_questions(design):
                 yield decision, pool
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("preset", ["eks-standard", "ha-kops", "spot-saver"])
 def test_every_question_takes_a_typed_answer_or_explains_why_not(preset):
     design = presets.load(preset)

@@ -92,7 +92,7 @@ def test_the_file_states_its_architecture_and_what_was_given(file):
     assert tree["origin"]["given"] == ["goals.environment", "workload.pods", "placement.region"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("options", ["--recommended --keep-answers", "--recommended"])
 def test_ten_times_the_pods_give_the_design_that_starts_with_them(ask, options):
     design, text = ask("pods=600", options=options)
@@ -130,7 +130,7 @@ def test_an_older_file_keeps_its_requests_and_the_printed_command_sets_them(ask,
     assert (read(file).workload.cpu_requests_vcpus, read(file).origin.derived) == (120, {})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_recommended_names_the_answer_that_it_replaces_and_keep_answers_holds_it(ask):
     ask("load-balancer=nlb", options="--no-input")
     design, _ = ask("pods=80", options="--recommended --keep-answers")
@@ -150,7 +150,7 @@ def test_a_manual_edit_counts_as_given(ask, file):
     assert (design.autoscaling.engine, workers.min > 20) == ("cluster-autoscaler", True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_existing_cluster_only_gets_more_nodes(ask, sixty_pods):
     design, _ = ask("pods=600", "environment=development", "cluster-exists=true")
     assert design.placement == sixty_pods.placement
@@ -159,7 +159,7 @@ def test_an_existing_cluster_only_gets_more_nodes(ask, sixty_pods):
     assert (workers.instance_types, workers.max > before.max) == (before.instance_types, True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_option_is_printed_with_its_own_price(ask):
     ask("pods=150")
     _, text = ask("load-balancer=nlb")
@@ -190,7 +190,7 @@ def test_a_plain_answer_that_leaves_too_few_nodes_says_so_and_names_the_flags(as
     assert "As saved" not in ask(options="--recommended --keep-answers")[1]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_budget_selects_once_and_the_printed_command_fits_it_again(ask):
     keep = "--recommended --keep-answers"
     ask("budget=950", options="--no-input")
@@ -205,7 +205,7 @@ def test_a_budget_selects_once_and_the_printed_command_fits_it_again(ask):
     assert get_context().evaluate(design).bill.total <= 950
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_external_etcd_gets_nodes_that_its_tool_can_scale(ask):
     ask("pods=200")
     design, text = ask("etcd-topology=dedicated", options="--recommended --keep-answers")
@@ -223,7 +223,7 @@ def test_a_node_pool_with_a_given_limit_becomes_a_node_group_of_one_size(ask):
     assert "replaces your earlier answer" not in text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_converting_an_existing_cluster_says_that_it_needs_a_new_one(ask, run, file):
     ask("pods=200")
     _, text = ask("cluster-exists=true")

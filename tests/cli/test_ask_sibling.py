@@ -82,7 +82,7 @@ def test_quitting_saves_nothing(run, store):
     assert list(store.names()) == ["shop"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_second_sibling_avoids_the_first_and_compare_adds_them_up(run, store):
     derive = ("ask", "shop", "--no-input", "--sibling")
     run(*derive, "staging", "--answer", "vpc-range=10.128.0.0/16")

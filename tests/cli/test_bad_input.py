@@ -331,7 +331,7 @@ def test_a_home_that_is_a_file_stops_no_check(run: Run, home: Path, tmp_path: Pa
     assert home.read_text(encoding="utf-8") == "not a folder"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="no /dev/full on this system")
 @pytest.mark.parametrize("words", [["check", "ha-kops"], ["schema"], ["export", "kops", "ha-kops"]])
 def test_an_output_that_is_full(words: list[str], home: Path) -> None:
@@ -348,7 +348,7 @@ def test_an_output_that_is_full(words: list[str], home: Path) -> None:
     assert "Traceback" not in done.stderr
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_reader_that_leaves_early(home: Path) -> None:
     # The reader is gone before the first byte: the write end of a pipe nobody holds open.
     reader, writer = os.pipe()

@@ -136,7 +136,7 @@ def test_saved_defaults_reach_the_next_design(run, home):
     assert "The defaults were not saved" in unfinished.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_proposal_has_the_defaults_and_names_their_file(run, team_file):
     done = run("propose", "--pods", "30", "--name", "p")
     assert f"admin {ARN}." in " ".join(done.out.split())

@@ -456,7 +456,7 @@ def test_a_node_group_upgrade_is_a_change(run: Run, old: str, new: str) -> None:
     assert changes == {"nodes.pools[web].kubernetes_version": (old, new)}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_advice_for_production_changes_neither_the_status_nor_the_exit_code(run: Run) -> None:
     redundant = EKSCTL + "vpc: {nat: {gateway: HighlyAvailable}}\n"
     commit({"shop.yaml": redundant})
@@ -548,7 +548,7 @@ Resources:
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("edited", "risk"),
     [

@@ -51,7 +51,7 @@ def test_an_unknown_framework_is_rejected_with_the_valid_ones():
         api.Context.create(compliance=["soc2"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_front_end_gives_the_controls_of_a_file_the_same_status(run, cluster):
     data = json.loads(run("check", cluster, "--compliance", "pci", "--format", "json").out)
     statuses = {row["id"]: row["status"] for row in data["controls"]}
@@ -93,7 +93,7 @@ def test_each_cluster_of_a_folder_has_its_controls(run, cluster):
     assert details.count("NIST 800-53 AU-11") == 2
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_regulated_design_shows_its_controls_and_price_and_is_never_called_compliant(run):
     proposed = run("propose", "--pods", "20", "--compliance", "pci,hipaa", "--name", "r", "-v").out
     outputs = [
@@ -181,7 +181,7 @@ def test_a_markdown_comment_has_the_table_while_it_fits(cluster, monkeypatch):
     assert short.splitlines()[-1].startswith("Controls for PCI DSS: ")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_shorter_retention_of_one_exported_log_group_is_not_met(run):
     run("ask", "eks-standard", "--name", "r", "--no-input", "--answer", "compliance=pci")
     run("export", "terraform", "r", "-o", "out")

@@ -97,7 +97,7 @@ def test_the_day_extended_support_begins_is_in_the_answer(run: Run) -> None:
     assert "From 2026-12-02, EKS extended support adds $365/month" in shown
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_assumption_can_be_tried_and_stated(run: Run) -> None:
     Path("a.yaml").write_text(DESIGN, encoding="utf-8")
     tried = run("cost", "a.yaml", "--assume", "logs.compression=1", "--format", "json")

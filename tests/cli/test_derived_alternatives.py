@@ -36,7 +36,7 @@ def list_points(run, *arguments):
     return [point for front in data["fronts"] for point in front["points"]]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_explore_lists_the_designs_of_propose_at_their_prices(run, proposed, tmp_path):
     points = list_points(run, save(proposed.recommended, tmp_path / "shop.yaml"))
     others = [proposal for proposal in proposed.proposals.fitting if not proposal.reason]
@@ -46,7 +46,7 @@ def test_explore_lists_the_designs_of_propose_at_their_prices(run, proposed, tmp
     assert not any(path.startswith("origin") for point in points for path in point["changes"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_taken_design_keeps_the_answer_that_sets_it_apart(run, proposed, tmp_path):
     file, taken = save(proposed.recommended, tmp_path / "shop.yaml"), tmp_path / "taken.yaml"
     for point in list_points(run, file):
@@ -57,7 +57,7 @@ def test_a_taken_design_keeps_the_answer_that_sets_it_apart(run, proposed, tmp_p
         assert read_design(taken.read_bytes(), taken.name) == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_explore_offers_no_spot_to_a_design_that_rules_it_out(run, tmp_path):
     file = save(propose(NEEDS, spot=False).recommended, tmp_path / "shop.yaml")
     text = run("explore", file).out
@@ -72,7 +72,7 @@ def test_compare_counts_the_nodes_of_all_groups_in_one_row(run, proposed, tmp_pa
     assert "node count" not in text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_new_spot_node_pool_falls_back_to_on_demand():
     design = propose(NEEDS, environment="development", hours_per_week=40).recommended
     files = api.export(api.load(design, get_context()), "terraform").files
@@ -92,7 +92,7 @@ def test_propose_shows_the_price_of_the_spare_nodes(proposed):
     assert 2 * 126 < spare < 2 * 151
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "answer"),
     [
@@ -114,7 +114,7 @@ def test_every_command_has_the_price_of_the_first_screen(run, name, answer):
     assert f"${total:,.0f} #" in run("compare", "p-recommended", "other").out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_explore_in_the_own_region_lists_the_same_designs(run, proposed, tmp_path):
     path = save(proposed.recommended, tmp_path / "shop.yaml")
     assert list_points(run, path, "--region", "us-east-1") == list_points(run, path)

@@ -168,7 +168,7 @@ def test_two_designs_need_a_verb(run: Run) -> None:
     assert "k8s-advisor compare ha-kops dev" in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_schema_knows_the_fields(run: Run) -> None:
     schema = json.loads(run("schema").out)
     assert schema["properties"].keys() >= yaml.safe_load(DESIGN).keys()

@@ -37,6 +37,7 @@ def read_copy(done):
     return Path(re.search("previous content is in (.*)", done.err)[1]).read_text()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("tool", "has_git"), [("terraform", False), ("eksctl", True)])
 def test_a_saved_design_writes_to_both_clones(run, tool, has_git):
     syntax, first = SYNTAXES[tool], import_cluster(run, tool)
@@ -149,6 +150,7 @@ def test_a_generated_module_keeps_the_resources_that_were_added_to_it(run):
     assert "lacks aws_sqs_queue.jobs." in done.err
 
 
+@pytest.mark.long
 def test_a_node_group_with_two_new_names_is_not_doubled(run, monkeypatch):
     file, render = import_cluster(run, "eksctl", "-o", DESIGN), SYNTAXES["eksctl"].render
     for old, new in (("web", "blue"), ("blue", "green")):
@@ -198,6 +200,7 @@ def test_a_root_module_gets_no_second_cluster(run):
     assert "max_size     = 9" in own.read_text()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("tool", "target", "output"),
     [
@@ -231,6 +234,7 @@ def test_a_pipeline_rewrites_its_export_with_an_empty_data_folder(
     assert results[0] != results[1] or target == "kubeadm"
 
 
+@pytest.mark.long
 def test_a_deleted_source_that_is_written_again_becomes_the_base(run):
     file = import_cluster(run, "eksctl")
     file.unlink()
@@ -297,6 +301,7 @@ def test_devices_and_empty_files_are_written_and_oversized_files_are_not(run, co
     assert "larger than 64 MiB" in done.err
 
 
+@pytest.mark.long
 def test_one_file_does_not_bring_back_replaced_node_groups(run):
     run("new", "shop", "--preset", "eks-standard")
     run("export", "eksctl", "shop", "-o", "out/")

@@ -110,6 +110,7 @@ def test_a_group_that_was_not_renamed_gets_its_commands_and_a_note():
     assert "eksctl create nodegroup -f shop.yaml --include web-2" in rollout.commands
 
 
+@pytest.mark.long
 def test_a_config_with_a_network_stack_is_rendered(run):
     changes = {
         "network.subnet_layout": "compact",

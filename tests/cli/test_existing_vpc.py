@@ -38,7 +38,7 @@ def assert_stays(design, selection):
     assert {path: paths.get_plain(design, path) for path in answers} == answers
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_files_and_the_account_give_the_same_vpc(home, tmp_path, monkeypatch):
     with company_vpc.run_company_vpc(tmp_path) as vpc:
         point_at(vpc.url, monkeypatch)
@@ -52,7 +52,7 @@ def test_the_files_and_the_account_give_the_same_vpc(home, tmp_path, monkeypatch
     assert live.vpc.routed_cidrs == company_vpc.ROUTED_CIDRS
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("needs", [{}, {"environment": "development", "budget_usd": 50}])
 def test_every_proposal_stays_in_the_vpc(home, tmp_path, needs):
     selection = api.read_vpc([save_replies(tmp_path)])
@@ -63,7 +63,7 @@ def test_every_proposal_stays_in_the_vpc(home, tmp_path, needs):
         assert_stays(design, selection)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("preset", ["ha-kops", "eks-standard"])
 def test_recommendations_keep_the_azs_and_the_egress(run, tmp_path, preset):
     subnets = [build_subnet(1, "b", "10.1.0.0/19"), build_subnet(2, "d", "10.1.32.0/19")]
@@ -151,7 +151,7 @@ def test_the_owner_and_block_public_access_are_read_from_aws(monkeypatch):
     assert vpc.has_public_subnets is None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_missing_permissions_and_credentials_are_named(run, monkeypatch):
     with running(LoopbackServer(SubnetsOnly)) as server:
         point_at(server.url, monkeypatch)
@@ -169,7 +169,7 @@ def test_missing_permissions_and_credentials_are_named(run, monkeypatch):
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_import_is_edited_into_the_config_beside_a_network_stack(run, tmp_path):
     folder, store = tmp_path / "exported", DesignStore()
     write_export_directory(export_case("node-groups", "eksctl"), folder)

@@ -43,7 +43,7 @@ def answer(run: Run, *words: str, code: int = 0) -> dict[str, Any]:
     return document
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_design_that_gives_money_away_is_changed_by_number(run: Run) -> None:
     assert run("new", "shop", "--preset", "eks-standard").code == 0
     found = answer(run, "explore", "shop", "--take", "1")
@@ -55,7 +55,7 @@ def test_a_design_that_gives_money_away_is_changed_by_number(run: Run) -> None:
     assert answer(run, "cost", "shop")["total"] == first["monthly_usd"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_preset_is_not_changed_in_place(run: Run) -> None:
     refused = run("explore", "eks-standard", *QUICK, "--take", "1")
     assert (refused.code, "--name NAME" in refused.err) == (2, True)
@@ -79,7 +79,7 @@ def test_what_was_found_before_ctrl_c_is_shown(run: Run, monkeypatch: pytest.Mon
     assert "Search interrupted. The results are partial" in done.out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_regions(run: Run) -> None:
     found = answer(run, "explore", "eks-auto", *QUICK, "--region", "eu-west-1")
     assert {front["region"] for front in found["fronts"]} == {"eu-west-1"}
@@ -103,14 +103,14 @@ def test_bad_input(run: Run, words: tuple[str, ...], said: str) -> None:
     assert done.out == ""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_unschedulable_workload_exits_with_1(run: Run) -> None:
     done = run("propose", "--pods", "1", "--vcpus", "5000")
     assert (done.code, done.out) == (1, "")
     assert "Cannot schedule the pods of average size" in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_three_answers_that_can_be_saved_and_compared(run: Run) -> None:
     found = answer(run, "propose", "--pods", "200", "--budget", "4500", "--save", "shop")
     assert found["wishes"]["pods_guessed"] == {"vcpus": 200, "memory": 200}
@@ -124,7 +124,7 @@ def test_three_answers_that_can_be_saved_and_compared(run: Run) -> None:
     assert len(answer(run, "compare", *names)["designs"]) == len(names)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_load_is_read_from_manifests(run: Run, tmp_path: Path) -> None:
     (tmp_path / "web.yaml").write_text(MANIFESTS, encoding="utf-8")
     found = answer(run, "propose", "--load", str(tmp_path), "--tool", "kops")
@@ -134,7 +134,7 @@ def test_a_load_is_read_from_manifests(run: Run, tmp_path: Path) -> None:
     assert (refused.code, "Cannot combine --load with --pods" in refused.err) == (2, True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_what_is_known_of_applications_is_kept_or_named(run: Run, tmp_path: Path) -> None:
     others = """---
 kind: HorizontalPodAutoscaler
@@ -163,7 +163,7 @@ spec:
         assert (web["name"], web["replicas"], web["autoscaled"]) == ("web", 60, True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_explore_keeps_a_node_for_the_largest_pod(run: Run) -> None:
     manifests = Path(__file__).parents[1] / "conformance" / "workloads" / "half-node-pods.yaml"
     found = answer(run, "explore", "eks-standard", "--load", str(manifests))
@@ -174,7 +174,7 @@ def test_explore_keeps_a_node_for_the_largest_pod(run: Run) -> None:
     assert not any(name.endswith(".large") for name in types)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_budget_that_nothing_meets(run: Run) -> None:
     wishes = ("--pods", "50", "--budget", "20", "--tool", "kops", "--no-survive-zone")
     done = run("propose", "-v", *wishes, "--availability", "90")
@@ -214,7 +214,7 @@ def test_an_unknown_scenario_lists_the_names(run):
     assert "no-launches" in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_proposals_lead_with_a_recommendation_and_agree_with_whatif(run, tmp_path):
     pods = {
         "containers": [{"name": "web", "resources": {"requests": {"cpu": "1", "memory": "1Gi"}}}]

@@ -45,7 +45,7 @@ def read_steps(folder):
     return re.sub(r" \\\n +", " ", text)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_changed_node_group_is_replaced_also_after_a_skipped_export(tmp_path):
     assert export_to(tmp_path, "eksctl") == CREATE
     output = export_to(tmp_path, "eksctl", NEW_TYPE)
@@ -61,7 +61,7 @@ def test_changed_node_group_is_replaced_also_after_a_skipped_export(tmp_path):
         subprocess.run(["bash", "-n"], input=block.partition("```")[0], text=True, check=True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_region_whose_files_change_gets_its_steps(tmp_path):
     standby = {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]}
     export_to(tmp_path, "terraform")
@@ -83,7 +83,7 @@ def test_unchanged_design_changes_no_file(tmp_path):
     assert (read_readme(tmp_path), (tmp_path / RECORD).read_text()) == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_eksctl_endpoints_keep_their_logical_ids(tmp_path):
     def export_endpoints(*services):
         export_to(tmp_path, "eksctl", {"network.endpoints": list(services)})
@@ -108,7 +108,7 @@ def test_removed_cidr_leaves_the_stack_parameter(tmp_path):
     assert "192.88.98.0/24" not in deploy
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", ["eksctl", "kops", "cloudformation", "terraform"])
 def test_new_cluster_is_written_with_a_warning_and_copies(tmp_path, target):
     update = "NEEDS_NEW_CLUSTER=''"
@@ -135,7 +135,7 @@ def test_new_cluster_is_written_with_a_warning_and_copies(tmp_path, target):
     assert update in read_steps(tmp_path)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("target", "changes"),
     [
@@ -148,13 +148,13 @@ def test_field_of_another_platform_needs_no_new_cluster(tmp_path, target, change
     assert "Warning" not in export_to(tmp_path, target, changes)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_another_cluster_is_named(tmp_path):
     export_to(tmp_path, "terraform")
     assert "name: eks-standard -> other" in export_to(tmp_path, "terraform", {"name": "other"})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_new_version_points_to_upgrade(tmp_path):
     export_to(tmp_path, "kops", {"kubernetes.version": "1.34"})
     output = export_to(tmp_path, "kops", {"kubernetes.version": "1.35"})
@@ -162,7 +162,7 @@ def test_new_version_points_to_upgrade(tmp_path):
     assert "Warning" not in output
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_edit_of_a_file_that_the_export_does_not_change_is_kept(tmp_path):
     export_to(tmp_path, "terraform")
     network = tmp_path / "network.tf"
@@ -244,7 +244,7 @@ def write_deployments(path, *names):
     path.write_text(yaml.safe_dump_all(deployments))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_added_deployment_is_exported_and_named(run, tmp_path):
     write_deployments(tmp_path / "one.yaml", "web")
     write_deployments(tmp_path / "two.yaml", "web", "search")
@@ -266,7 +266,7 @@ def test_nothing_is_written_if_the_change_cannot_be_described(run, tmp_path, mon
     assert not (tmp_path / "infra").exists()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", ["cloudformation", "kubeadm", "capa"])
 def test_the_folder_of_a_kops_design_has_the_node_groups_of_its_target(run, target):
     run("export", target, "ha-kops", "-o", "out")

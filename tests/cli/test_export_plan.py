@@ -47,6 +47,7 @@ def test_a_new_default_release_of_kops_is_announced(run, monkeypatch):
     assert "kops 1.37 replaces" in export_preset(run, "kops", "dev", {"provisioner.version": None})
 
 
+@pytest.mark.long
 def test_check_and_export_name_addons_without_a_release(run):
     assert "no known release" not in export_preset(run, "eksctl", "eks-standard")
     said = export_preset(run, "eksctl", "eks-standard", {"kubernetes.version": "1.37"})
@@ -57,6 +58,7 @@ def test_check_and_export_name_addons_without_a_release(run):
     assert warning in " ".join(run("check", "design.yaml").out.split())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("target", "preset"), [("eksctl", "eks-standard"), ("cloudformation", "ha-kops")]
 )
@@ -101,6 +103,7 @@ def test_an_edit_after_the_plan_is_a_conflict(tmp_path):
     assert "*.sh text eol=lf" in (tmp_path / ".gitattributes").read_text()
 
 
+@pytest.mark.long
 def test_an_earlier_record_tells_formatting_from_edits(run):
     export_preset(run, "eksctl", "eks-standard")
     (FOLDER / ".gitattributes").write_text("ours")
@@ -118,6 +121,7 @@ def test_an_earlier_record_tells_formatting_from_edits(run):
     assert (FOLDER / ".gitattributes").read_text() == "ours"
 
 
+@pytest.mark.long
 def test_access_is_revoked_while_an_addon_has_no_release(tmp_path):
     role = {"arn": "arn:aws:iam::111122223333:role/auditor", "permissions": "view"}
     for changes in ({"identity.roles": [role]}, {"kubernetes.version": "1.37"}):

@@ -95,7 +95,7 @@ def test_kops_on_stdout_is_one_manifest_and_stderr_names_the_rest(run: Run) -> N
     assert "load_balancing.domain:" not in done.err  # only the add-ons use it
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("preset", "target"),
     [

@@ -33,7 +33,7 @@ def bad(tmp_path: Path) -> Path:
     return path
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_file_is_repaired_in_place_and_keeps_its_comments(run: Run, bad: Path) -> None:
     done = run("fix", "bad.yaml")
     assert "etcd.volume.type: gp2 -> gp3" in done.out
@@ -76,7 +76,7 @@ def test_more_than_a_tenth_of_the_bill_is_not_spent_unless_asked(run: Run) -> No
     assert "min: 3 -> 14" in run("fix", "--dry-run", "--rule", "AZ-006", "small.yaml").out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_one_way_doors_are_left_for_people(run: Run) -> None:
     left = " ".join(run("fix", "2018-kops", "--dry-run").out.split())
     assert (
@@ -108,7 +108,7 @@ def test_an_unknown_rule_changes_nothing(run: Run, bad: Path) -> None:
     assert bad.read_text() == BAD
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_fixing_twice_changes_nothing_more(run: Run, bad: Path) -> None:
     run("fix", "bad.yaml")
     text = bad.read_text()
@@ -123,7 +123,7 @@ def test_advice_that_is_left_alone_is_counted(run: Run) -> None:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_fixed_preset_becomes_a_new_design(run: Run) -> None:
     refused = run("fix", "2018-kops")
     assert refused.code == 2
@@ -156,7 +156,7 @@ def test_the_same_for_programs(run: Run, bad: Path) -> None:
     assert all(each["rule"] in each["clears"] for each in document["fixed"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("preset", presets.names())
 def test_no_preset_gets_worse(run: Run, preset: str) -> None:
     def errors(name: str) -> int:

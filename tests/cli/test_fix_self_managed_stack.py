@@ -14,7 +14,7 @@ from tests.support.pasting import join_block
 from tests.support.stack_folders import StackFolder
 from tests.support.step_scripts import find_scripts
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 DESIGN = """\
 schema_version: 1

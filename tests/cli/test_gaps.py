@@ -121,7 +121,7 @@ def test_a_node_pool_limit_gives_the_upper_end(text):
     assert "maximum node count" not in text("cost", unlimited)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_upgrade_plan_sees_the_ami_of_a_node_pool_file(text):
     output = text("upgrade", "-v", write_root("infra", KARPENTER_ROOT.replace("1.35", "1.32")))
     manual_steps = output.partition("Manual steps")[2].partition("What the steps upgrade")[0]
@@ -154,7 +154,7 @@ def test_an_amazon_linux_2_node_pool_blocks_the_upgrade_to_1_33(run, target, cod
     assert ("Required changes\n  NodePool batch. Amazon Linux 2" in done.out) == bool(code)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_automatic_fix_is_promised_for_a_node_pool_file(text):
     root = write_root("infra")
     explanation = text("explain", "NODE-015", root)

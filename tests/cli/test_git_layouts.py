@@ -146,6 +146,7 @@ def compare_folders(context: api.Context, base: str) -> dict[str, str]:
     return {change.title.partition("/")[0]: change.status for change in changes}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("names", "grown"), pick_cases(), ids=list(LAYOUTS))
 def test_no_change_means_the_same_cluster(
     context: api.Context, names: tuple[str, ...], grown: str
@@ -182,6 +183,7 @@ def test_an_edit_that_is_not_staged_is_seen(context: api.Context, name: str, sta
     assert compare_folders(context, "HEAD")[name] == status
 
 
+@pytest.mark.long
 def test_a_submodule_without_its_earlier_commit_is_incomplete(context: api.Context) -> None:
     add_submodule("team")
     git("update-index", "--cacheinfo", f"160000,{'1' * 40},team")
@@ -206,6 +208,7 @@ def test_an_ignored_cluster_that_is_named_is_not_called_unchanged(run: Run) -> N
     assert (done.code, "because git ignores it" in done.out) == (0, True)
 
 
+@pytest.mark.long
 def test_a_base_that_has_moved_on_is_named_and_three_dots_avoid_it(run: Run) -> None:
     write_cluster("web")
     commit({})
@@ -220,6 +223,7 @@ def test_a_base_that_has_moved_on_is_named_and_three_dots_avoid_it(run: Run) -> 
     assert output.startswith("web: no change in design, cost or findings since the merge base")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["apps", "apps/web.yaml"])
 def test_each_version_has_its_own_workload(run: Run, name: str) -> None:
     commit({"apps/web.yaml": PODS})

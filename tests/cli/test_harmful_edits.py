@@ -36,6 +36,7 @@ def plan(run, reference, *options):
     return json.loads(run("upgrade", reference, "--to", "1.35", "--format", "json", *options).out)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("text", [EKSCTL, EKSCTL + EKSCTL_DATABASE, TERRAFORM])
 def test_exactly_the_marked_findings_are_fixed(run, text):
     reference = write(text)
@@ -49,6 +50,7 @@ def test_exactly_the_marked_findings_are_fixed(run, text):
         assert "k8s-advisor upgrade" in upgrade["reason"]
 
 
+@pytest.mark.long
 def test_fix_writes_cluster_files_only_in_place(run):
     reference = write(EKSCTL)
     preview = run("fix", reference)
@@ -59,6 +61,7 @@ def test_fix_writes_cluster_files_only_in_place(run):
     assert "privateAccess: true" in Path(reference).read_text()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("command", ["advise", "fix"])
 @pytest.mark.parametrize("text", [EKSCTL, TERRAFORM])
 def test_a_named_upgrade_is_the_first_step_of_the_plan(run, command, text):
@@ -70,6 +73,7 @@ def test_a_named_upgrade_is_the_first_step_of_the_plan(run, command, text):
     assert "kubectl get nodes" in done.err
 
 
+@pytest.mark.long
 def test_a_saved_import_gets_the_autoscaler_of_the_first_step(run):
     run("import", write(EKSCTL), "-o", "design.yaml")
     design = Path("design.yaml")
@@ -147,6 +151,7 @@ def test_kops_rolls_only_the_groups_without_local_disks(run, version):
     assert not any("--prune" in line.partition("#")[0] for line in commands)
 
 
+@pytest.mark.long
 def test_a_step_that_moves_another_cluster_is_not_written(run):
     shared = TERRAFORM.replace('"1.34"', "local.version") + '\nlocals {\n  version = "1.34"\n}\n'
     cluster = shared[
@@ -163,6 +168,7 @@ def test_a_step_that_moves_another_cluster_is_not_written(run):
     assert not Path("steps").exists()
 
 
+@pytest.mark.long
 def test_a_root_module_stands_for_its_environments_unless_one_is_selected(run):
     write(
         TERRAFORM.replace("max_size     = 6", "max_size = var.most")
@@ -213,6 +219,7 @@ def test_a_pinned_node_group_is_upgraded_only_by_name(run):
     assert [loss["kind"] for loss in named["losses"]] == ["version"]
 
 
+@pytest.mark.long
 def test_replacing_a_node_group_that_is_behind_is_not_safe(run):
     older = TERRAFORM.replace("m6i.large", "m5.2xlarge")
     assert "pinned version" not in run("explore", write(older)).out
@@ -225,6 +232,7 @@ def test_replacing_a_node_group_that_is_behind_is_not_safe(run):
     assert listed.count("Upgrade plan for") == 1  # that of the control plane
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("commands", ["", "    preBootstrapCommands: [yum install -y htop]\n"])
 def test_boot_commands_move_to_another_ami_family_only_by_name(run, commands):
     reference = write(EKSCTL.replace("Linux2023", "Linux2").replace("1.34", "1.32") + commands)

@@ -149,6 +149,7 @@ def test_a_folder(run: Run, home: Path, folder: Path, tmp_path: Path) -> None:
     assert "No cluster configuration files found in empty" in run("import", "empty").err
 
 
+@pytest.mark.long
 def test_a_folder_is_checked_file_by_file(run: Run, home: Path, folder: Path) -> None:
     group = next(each for each in folder.iterdir() if "maxSize: 5" in each.read_text())
     group.write_text(group.read_text().replace("maxSize: 5", "maxsize: 5"))
@@ -174,6 +175,7 @@ def test_a_folder_is_checked_file_by_file(run: Run, home: Path, folder: Path) ->
     assert not list((home / "designs").glob("*"))
 
 
+@pytest.mark.long
 def test_a_folder_stands_for_its_cluster(run: Run, home: Path, folder: Path, cluster: Path) -> None:
     del home, folder, cluster
     of_folder, of_file = (

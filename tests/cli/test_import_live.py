@@ -33,7 +33,7 @@ def server(monkeypatch: pytest.MonkeyPatch) -> Iterator[AwsServices]:
         assert running.mistakes == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cluster_becomes_a_design_that_can_be_evaluated(
     server: AwsServices, run: Run, home: Path
 ) -> None:
@@ -53,7 +53,7 @@ def test_a_cluster_becomes_a_design_that_can_be_evaluated(
     assert run("export", "eksctl", "shop").code == ExitCode.OK
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_verbose_lists_where_each_field_was_read(server: AwsServices, run: Run, home: Path) -> None:
     del server, home
     assert "nodes.pools[web].min" not in run(*LIVE, "-o", "a.yaml").out
@@ -62,7 +62,7 @@ def test_verbose_lists_where_each_field_was_read(server: AwsServices, run: Run, 
     assert "read from node group web, scalingConfig.minSize" in out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_report_as_json(server: AwsServices, run: Run, home: Path) -> None:
     del home
     server.fail(aws.error("AccessDenied", 403), of("DescribeAutoScalingGroups"))
@@ -81,7 +81,7 @@ def test_the_report_as_json(server: AwsServices, run: Run, home: Path) -> None:
     assert missing["value"] == "Auto Scaling groups"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_design_on_stdout(server: AwsServices, run: Run, home: Path) -> None:
     del server, home
     done = run(*LIVE, "-o", "-")
@@ -89,7 +89,7 @@ def test_the_design_on_stdout(server: AwsServices, run: Run, home: Path) -> None
     assert "(running cluster)" in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_taken_name_is_refused(server: AwsServices, run: Run, home: Path) -> None:
     del server, home
     assert run(*LIVE).code == ExitCode.OK
@@ -163,7 +163,7 @@ def is_asleep(process: subprocess.Popen[str]) -> bool:
     return not status.exists() or "State:\tS" in status.read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_ctrl_c_saves_nothing(server: AwsServices, home: Path) -> None:
     server.fail(aws.slow, of("ListAddons"))
     with subprocess.Popen(
@@ -225,7 +225,7 @@ def test_help_names_the_way(run: Run) -> None:
     assert all(word in text for word in ("--live eks:NAME", "--region", "--profile", "--policy"))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_files_are_imported_without_boto3(tmp_path: Path) -> None:
     golden = Path(__file__).parents[1] / "golden" / "kops" / "ha-kops.yaml"
     program = (

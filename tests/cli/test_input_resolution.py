@@ -69,7 +69,7 @@ def test_writing_to_a_name_shared_with_a_saved_design_is_rejected(run, home, com
     assert (saved.read_text(), (INFRA / "main.tf").read_text()) == (before, MAIN)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_both_spellings_change_only_their_own_input(run, home):
     write_module(INFRA)
     run("import", "infra", "--name", "infra")

@@ -60,7 +60,7 @@ def list_totals(run, *arguments):
     return [json.loads(text)["total"] for text in documents]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("part", ["eks/added.yaml", "eks/groups/jobs.yaml"])
 def test_a_config_with_only_node_groups_adds_to_its_cluster(run, part):
     write({"whole.yaml": EKSCTL + JOBS, "eks/cluster.yaml": EKSCTL, part: JOBS_CONFIG})

@@ -226,7 +226,7 @@ def test_check_fails_if_only_the_simulation_leaves_pods_pending(run: Run) -> Non
     assert run("check cluster.yaml --baseline known.json", jvm)[0] == 0
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_explore_names_pods_that_the_design_cannot_run(run: Run) -> None:
     code, result = run("explore cluster.yaml --hold machines", LARGE)
     assert (code, result["current_scheduling"]["pending"][0]["workload"]) == (1, "default/reports")

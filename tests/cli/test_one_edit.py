@@ -65,7 +65,7 @@ def file(run, tmp_path, kind, has_budget):
     return tmp_path / "infra" / "cluster.design.yaml"
 
 
-@pytest.mark.long(except_for={"seed": [0]})
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(6))
 @pytest.mark.parametrize("has_budget", [False, True])
 @pytest.mark.parametrize("kind", ["new", "stored", "preset", "folder"])
@@ -96,6 +96,7 @@ def test_every_route_gives_the_same_design(run, file, kind, has_budget, seed):
         assert list_differences(before, wizard.design) == (), answer
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("needs", [{}, {"tool": "kops"}, {"budget": 1_300}], ids=str)
 def test_three_azs_are_the_same_in_design_and_in_problems(needs):
     wizard, question = open_wizard(recommend(100, **needs)), get_question("zone-count")
@@ -108,6 +109,7 @@ def test_three_azs_are_the_same_in_design_and_in_problems(needs):
     assert list_differences(one_az, wizard.design) == ()
 
 
+@pytest.mark.long
 def test_an_alternative_is_the_answer_that_it_stands_for():
     found = propose({"pods": 60, "budget_usd": 1_000}).proposals
     wizard = open_wizard(found.recommended.design)
@@ -131,6 +133,7 @@ def test_databases_end_the_spot_of_a_budget_until_they_are_removed():
     assert list_differences(before, wizard.design) == ()
 
 
+@pytest.mark.long
 def test_production_ends_what_only_development_may_give_up():
     before = recommend(20, 200, environment="development")
     wizard, question = open_wizard(before), get_question("environment")
@@ -144,6 +147,7 @@ def test_production_ends_what_only_development_may_give_up():
     assert list_differences(before, wizard.design) == ()
 
 
+@pytest.mark.long
 def test_the_fix_command_leaves_the_counts_derived_and_keeps_comments(run, tmp_path):
     file = tmp_path / "shop.yaml"
     file.write_text(write_design(recommend(60)), encoding="utf-8")
@@ -156,6 +160,7 @@ def test_the_fix_command_leaves_the_counts_derived_and_keeps_comments(run, tmp_p
     assert file.read_text(encoding="utf-8").startswith("# Our shop")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "amounts"), [("part-time", (5000, 5001)), ("databases-on-spot", (950,))]
 )
@@ -171,6 +176,7 @@ def test_a_budget_that_asks_for_nothing_new_leaves_stored_nodes(run, tmp_path, n
         assert read(file).nodes == nodes
 
 
+@pytest.mark.long
 def test_a_fix_that_adds_the_spare_nodes_answers_the_capacity_level():
     counts = {"nodes.pools[0].min": 6, "nodes.pools[0].desired": 6}
     fixed = open_wizard(recommend(60, 950)).preview_edit(counts)
@@ -178,6 +184,7 @@ def test_a_fix_that_adds_the_spare_nodes_answers_the_capacity_level():
     assert not any(path.startswith("nodes.") for path in fixed.origin.given)
 
 
+@pytest.mark.long
 def test_a_platform_stays_if_later_concessions_are_enough():
     design = recommend(100, 560, hours_per_week=60, survive_zone=False, region="eu-central-1")
     assert (design.autoscaling.engine, uses_spot(design)) == ("karpenter", True)

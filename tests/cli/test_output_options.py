@@ -55,7 +55,7 @@ def test_the_help_has_one_spelling_for_the_name_of_a_design(run, command):
     assert "--output NAME" not in text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_fix_saves_the_same_design_with_either_spelling(run):
     run("fix", "2018-kops", "--name", "one")
     run("fix", "2018-kops", "-o", "two")

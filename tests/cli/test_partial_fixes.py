@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.existing_clusters import EKSCTL, TERRAFORM
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 AL2_CONFIG = EKSCTL.replace("Linux2023", "Linux2").replace("1.34", "1.32")
 EKSCTL_GROUP = AL2_CONFIG[AL2_CONFIG.index("  - name: web") :].replace("web", "odd")

@@ -166,7 +166,7 @@ def render_change(tool, designs):
     return render_single_script(procedure)
 
 
-@pytest.mark.long(except_for={"cluster": [CLUSTERS[0], CLUSTERS[3], *CLUSTERS[5:]]})
+@pytest.mark.long
 @pytest.mark.parametrize("cluster", CLUSTERS, ids="-".join)
 def test_changes(run, cluster):
     first = build_design(*cluster, {"security.secrets_encryption": False})
@@ -175,6 +175,7 @@ def test_changes(run, cluster):
     assert "delete-vpc-endpoints" not in script or not find_faults([script], shells=[SCRIPT])
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("preset", "tool"), CLUSTERS[:5])
 def test_fix(run, preset, tool):
     faults = {"nodes.pools[workers].root.encrypted": False, "control_plane.logs": []}
@@ -184,6 +185,7 @@ def test_fix(run, preset, tool):
     assert not find_output_faults(steps)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("preset", "tool"), CLUSTERS[:5])
 def test_fix_without_a_data_folder(run, monkeypatch, preset, tool):
     faults = {"nodes.pools[workers].root.encrypted": False, "control_plane.logs": []}
@@ -194,6 +196,7 @@ def test_fix_without_a_data_folder(run, monkeypatch, preset, tool):
     assert not find_faults(read_terminal_blocks(steps))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("preset", "tool"), [*CLUSTERS, ("spot-saver", "eksctl")])
 @pytest.mark.parametrize("source", ["file", "design"])
 def test_upgrade(run, preset, tool, source):
@@ -210,6 +213,7 @@ def test_upgrade(run, preset, tool, source):
         assert "$(" not in text
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("tool", "old", "new"),
     [
@@ -225,6 +229,7 @@ def test_changes_in_several_stages(run, tool, old, new):
     assert not find_script_faults([script], is_missing=True)
 
 
+@pytest.mark.long
 def test_upgrade_of_a_live_cluster(run, monkeypatch):
     world = World(node_groups=[node_group("web", version="1.32", amiType="AL2_x86_64")])
     world.cluster["version"], world.addons = "1.32", [addon("vpc-cni", "v1.20.1")]
@@ -239,6 +244,7 @@ def test_upgrade_of_a_live_cluster(run, monkeypatch):
     assert not find_output_faults(done.out)
 
 
+@pytest.mark.long
 def test_migration(run):
     plan = run("upgrade", "2018-kops", "--new-cluster", "--format", "markdown").out
     assert "create-snapshot" in plan

@@ -35,7 +35,7 @@ def cached(home: Path) -> dict[str, bytes]:
     return {path.name: path.read_bytes() for path in (home / "cache" / "prices").glob("*.json")}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_refresh_then_status_then_diff(server: PriceListServer, run: Run, home: Path) -> None:
     done = run("prices", "refresh", *REGION)
     assert (done.code, done.out) == (ExitCode.OK, "")
@@ -62,7 +62,7 @@ def test_refresh_then_status_then_diff(server: PriceListServer, run: Run, home: 
     }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_bill_rests_on_refreshed_prices_at_once(
     server: PriceListServer, run: Run, tmp_path: Path
 ) -> None:
@@ -128,7 +128,7 @@ def test_without_network(
     assert "Cannot connect to AWS" in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_what_fails_alone_is_named_and_the_rest_serves(
     server: PriceListServer, run: Run, home: Path
 ) -> None:
@@ -169,7 +169,7 @@ def test_two_refreshes_do_not_meet(server: PriceListServer, run: Run) -> None:
     assert "locked by another k8s-advisor process" in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_status_before_any_refresh(run: Run) -> None:
     done = run("prices", "status", "--at", "2027-06-01")
     assert done.code == ExitCode.OK
@@ -197,7 +197,7 @@ def parts(unfinished: Path) -> dict[str, object]:
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_ctrl_c_leaves_the_prices_alone_and_the_same_command_goes_on(
     server: PriceListServer, run: Run, home: Path
 ) -> None:
@@ -230,7 +230,7 @@ def test_ctrl_c_leaves_the_prices_alone_and_the_same_command_goes_on(
     assert "NAT" in parts(unfinished)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_coverage_by_region_and_family(run: Run) -> None:
     done = run("prices", "coverage", "--region", "eu-west-1", "--region", "eu-west-3")
     assert done.code == ExitCode.OK

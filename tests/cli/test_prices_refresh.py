@@ -66,7 +66,7 @@ def test_a_monthly_fee_is_not_read_as_an_hourly_one(server, refresh):
     assert load_book().service("EKS", "cluster_hour_standard").usd == Decimal("0.1")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_price_is_accepted_in_an_unknown_unit(server, refresh):
     for product in server.items:
         for term in product["terms"]["OnDemand"].values():
@@ -105,7 +105,7 @@ def test_refreshed_prices_link_to_aws(refresh):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_new_region_is_usable_after_a_refresh(server, refresh, run):
     server.items += region_items("sa-west-1")
     create = ("new", "chile", "--preset", "dev", "--region", "sa-west-1")
@@ -206,7 +206,7 @@ def is_savings_plans_request(call):
     return call.service == "savingsplans" or call.service_code.startswith("/savingsPlan")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_unavailable_savings_plans_rates_fail_only_when_requested(server, refresh):
     server.fail(aws.error("AccessDeniedException", 403), times=9, when=is_savings_plans_request)
     done = refresh()

@@ -17,6 +17,7 @@ def propose(run, *arguments):
     return result.code, document, [yaml.safe_load(p["design"]) for p in document["proposals"]]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("arguments", "level"),
     [
@@ -57,12 +58,14 @@ def test_cloudformation_with_control_plane_access_is_a_self_managed_stack(run):
     assert (code, platforms) == (0, {("cloudformation", False)})
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("goal", [("--survive", "region"), ("--availability", "99.99")])
 def test_a_goal_that_one_region_cannot_meet_gets_a_warm_standby(run, goal):
     code, _, designs = propose(run, "--pods", "20", *goal)
     assert (code, {design["regions"]["mode"] for design in designs}) == (0, {"warm-standby"})
 
 
+@pytest.mark.long
 def test_a_small_development_budget_says_what_it_gives_up(run):
     arguments = ("--environment", "development", "--pods", "10", "--region", "us-east-1")
     result = run("propose", *arguments, "--budget", "168")
@@ -74,12 +77,14 @@ def test_a_small_development_budget_says_what_it_gives_up(run):
     assert "Backups are copied" not in text
 
 
+@pytest.mark.long
 def test_each_title_is_saved_even_if_one_design_has_several(run):
     assert run("propose", "--pods", "20", "--no-spot", "-o", "shop").code == 0
     for title in ("recommended", "cheapest", "safest", "least-work", "runner-up"):
         assert run("cost", f"shop-{title}").code == 0
 
 
+@pytest.mark.long
 def test_few_addresses_lead_to_pod_subnets_and_name_ipv6(run, home):
     answers = ("pods=1500", "cpu-requests=300", "memory-requests=900", "vpc-range=10.20.0.0/22")
     options = (word for answer in answers for word in ("--answer", answer))
@@ -94,6 +99,7 @@ def test_few_addresses_lead_to_pod_subnets_and_name_ipv6(run, home):
     assert "IPv6" in result.out
 
 
+@pytest.mark.long
 def test_ask_saves_an_answer_that_misses_a_goal_and_says_so(run):
     result = run(
         "ask", "eks-private", "--name", "open", "--answer", "nat=per-zone", "--recommended"
@@ -103,6 +109,7 @@ def test_ask_saves_an_answer_that_misses_a_goal_and_says_so(run):
     assert "GOAL-009" in run("check", "open").out
 
 
+@pytest.mark.long
 def test_no_other_design_of_an_isolated_cluster_has_a_nat_gateway(run):
     document = json.loads(run("explore", "eks-private", "--format", "json").out)
     text = json.dumps(document)
@@ -110,6 +117,7 @@ def test_no_other_design_of_an_isolated_cluster_has_a_nat_gateway(run):
     assert "network.nat.mode" not in text
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("arguments", "phrase"),
     [
@@ -128,6 +136,7 @@ def test_the_summary_names_the_decisions_that_the_table_does_not_show(run, argum
     assert phrase in " ".join(run("propose", "--pods", "20", *arguments).out.split())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("region", "letters"), [("ap-northeast-1", "acd"), ("ca-central-1", "abd")]
 )
@@ -136,11 +145,13 @@ def test_a_proposal_uses_the_azs_that_accounts_have(run, region, letters):
     assert designs[0]["placement"]["zones"] == [region + letter for letter in letters]
 
 
+@pytest.mark.long
 def test_the_largest_pod_is_no_application_with_one_replica(run):
     result = run("propose", "--pods", "10", "--vcpus", "20", "--largest-pod", "2,4Gi")
     assert (result.code, "replica" in result.out) == (0, False)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("selector", "requests", "instance_type"),
     [
@@ -157,7 +168,7 @@ def test_pods_get_the_instances_that_they_select(run, tmp_path, selector, reques
     assert instance_type in {pool["instance_types"][0] for pool in designs[0]["nodes"]["pools"]}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_price_gap_and_the_assumptions_come_from_the_estimates(run):
     arguments = ("propose", "--pods", "60", "--region", "us-east-1", "--survive", "region", "-v")
     summary, _, details = " ".join(run(*arguments).out.split()).partition("More assumptions:")

@@ -5,7 +5,7 @@ import json
 import pytest
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_propose_lists_and_saves_it(run):
     seoul = ("propose", "--pods", "20", "--region", "ap-northeast-2")
     text = " ".join(run(*seoul, "--name", "shop").out.split())
@@ -20,7 +20,7 @@ def test_propose_lists_and_saves_it(run):
     assert not any("lean" in proposal["best_in"] for proposal in data["proposals"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "options", [("--survive-zone",), ("--survive", "nat-gateway"), ("--budget", "100")]
 )
@@ -29,7 +29,7 @@ def test_it_never_gives_up_a_stated_requirement(run, options):
     assert lean is None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("pods", "is_named"), [("600", True), ("60", False)])
 def test_the_summary_says_that_karpenter_repairs_no_nodes(run, pods, is_named):
     text = " ".join(run("propose", "--pods", pods).out.split())

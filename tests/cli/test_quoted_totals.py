@@ -64,7 +64,7 @@ def test_json_marks_lower_bounds(run):
     assert [each["lower_bound"] for each in ask("compare", "dev")["totals"]] == [False, True]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("command", [*COMMANDS, ("cost", "--sensitivity")], ids=" ".join)
 def test_a_savings_plan_is_named_with_the_total_without_it(run, command):
     on_demand = judged("ha-kops", {"nodes.pools[0].purchase": "on-demand"}).bill.total
@@ -96,7 +96,7 @@ def propose_cheapest(run, *options):
     return json.loads(done.out)["proposals"][0]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_propose_assumes_a_commitment_only_on_request(run):
     assert propose_cheapest(run)["commitments"] == []
     committed = propose_cheapest(run, "--commitment", "compute-savings-plan-3y")
@@ -104,7 +104,7 @@ def test_propose_assumes_a_commitment_only_on_request(run):
     assert Decimal(committed["monthly_usd"]) < Decimal(committed["monthly_usd_without_commitment"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_per_node_fee_leads_to_fewer_nodes(run):
     def count_nodes(name, *options):
         run("propose", "--pods", "100", "--vcpus", "130", "--name", name, *options)

@@ -18,7 +18,7 @@ from tests.support.field_edits import build_cluster, compare_files
 from tests.support.formatters import reformat_folder
 from tests.support.schema_edits import FILLED, group_edits_by_kind
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 PRESETS = {
     "kops": "ha-kops",

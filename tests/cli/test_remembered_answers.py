@@ -134,7 +134,7 @@ def rules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     advisor.resources.find_bundled_directory.cache_clear()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_changed_rules_invalidate_the_cache(
     run: Run, file: Path, rules: Path, judged: list[str]
 ) -> None:
@@ -145,7 +145,7 @@ def test_changed_rules_invalidate_the_cache(
     assert len(judged) == 2
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "damage", [b"", b"{}", b"not json", b"\xff\xfe"], ids=["empty", "object", "text", "bytes"]
 )

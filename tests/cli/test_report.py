@@ -34,6 +34,7 @@ waivers:
 """
 
 
+@pytest.mark.long
 def test_a_page_that_loads_nothing(run: Run, tmp_path: Path) -> None:
     (tmp_path / "prod.yaml").write_text(WAIVED, encoding="utf-8")
     done = run("report", "prod.yaml", "-o", "prod.html")
@@ -46,6 +47,7 @@ def test_a_page_that_loads_nothing(run: Run, tmp_path: Path) -> None:
     assert page.index("Approved by the platform team.") > page.index("<h2>Appendix</h2>")
 
 
+@pytest.mark.long
 def test_markdown_by_the_name_of_the_file(run: Run, tmp_path: Path) -> None:
     done = run("report", "eks-standard", "--against", "dev", "-o", "record.md")
     assert done.code == 0, done.err
@@ -65,6 +67,7 @@ def test_markdown_by_the_name_of_the_file(run: Run, tmp_path: Path) -> None:
         )
 
 
+@pytest.mark.long
 def test_the_summary_describes_the_design_and_not_the_preset_it_came_from(run: Run) -> None:
     preset = presets.load("ha-kops")
     changes = {"name": "prod-ext", "provisioner.tool": "kubeadm", "etcd.topology": "dedicated"}
@@ -86,7 +89,7 @@ def test_one_page_compares_three_designs(run: Run) -> None:
     assert "<title>Comparison of eks-standard, ha-kops and dev</title>" in page
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_record_against_another_design_describes_its_own_even_if_it_loses(run: Run) -> None:
     page = run("report", "ha-kops", "--against", "eks-standard").out
     assert "<h1>ha-kops compared with eks-standard</h1>" in page

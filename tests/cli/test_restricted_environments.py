@@ -98,7 +98,7 @@ def test_crash_without_a_home_has_no_traceback(run: Run, monkeypatch: pytest.Mon
     assert not any(Path().iterdir())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("read_only_home")
 def test_files_are_written_with_a_read_only_home(run: Run, config: Path) -> None:
     assert run("import", "cluster.yaml", "-o", "shop.yaml").code == 0

@@ -73,6 +73,7 @@ def test_a_fix_that_adds_a_warning_needs_its_rule(run):
     assert "+ enabled_log_types" in read_output(run("fix", ".", "--rule", "OBS-001"))
 
 
+@pytest.mark.long
 def test_an_import_is_written_back_after_its_cluster_has_left_gossip(run):
     write({"shop.yaml": KOPS, "other.yaml": KOPS.replace("shop.k8s", "cart.k8s")})
     assert run("import", "shop.yaml").code == 0

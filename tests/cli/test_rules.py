@@ -101,7 +101,7 @@ def test_a_rule_by_name_is_tried(run: Run) -> None:
     assert "2 rules with" in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_stats(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     def fail_one_rule(_runner, rule, examples) -> RuleTestResult:
         return RuleTestResult(rule, len(examples), ("fails",) if rule.id == "NET-021" else ())

@@ -20,6 +20,7 @@ def config(run):
     return path
 
 
+@pytest.mark.long
 def test_a_saving_that_replaces_nodes_is_listed_first_but_is_not_safe(run, config):
     found = json.loads(run("explore", "cluster.yaml", *ONLY_INSTANCES, "--format", "json").out)
     assert (found["savings"], found["safe_total"]) == ([], None)
@@ -33,6 +34,7 @@ def test_a_saving_that_replaces_nodes_is_listed_first_but_is_not_safe(run, confi
     assert (unselected.code, unselected.out) == (0, "")
 
 
+@pytest.mark.long
 def test_numbers_run_down_the_screen_and_select_the_same_rows(run, config):
     shown = re.findall(r"^ ?(\d+) +(\$[\d,]+)  ", run("explore", "cluster.yaml").out, re.MULTILINE)
     found = json.loads(run("explore", "cluster.yaml", "--format", "json").out)
@@ -44,6 +46,7 @@ def test_numbers_run_down_the_screen_and_select_the_same_rows(run, config):
         assert [each["id"] for each in json.loads(done.out)["savings"]] == [row["id"]]
 
 
+@pytest.mark.long
 def test_a_long_list_names_the_numbers_that_it_leaves_out(run, config, monkeypatch):
     monkeypatch.setattr("advisor.report.summary.savings._MAX_ROWS_WITH_DESIGNS", 3)
     config.write_text(eksctl(*(group(f"g{n}", "m5.xlarge", 9 - n) for n in range(3))))
@@ -53,6 +56,7 @@ def test_a_long_list_names_the_numbers_that_it_leaves_out(run, config, monkeypat
     assert "2 smaller savings" in shown
 
 
+@pytest.mark.long
 def test_the_printed_command_writes_the_diff(run, config):
     shown = run("explore", "cluster.yaml", *ONLY_INSTANCES).out
     assert shown.startswith("Change 1 saves $168/month, but")
@@ -78,6 +82,7 @@ def test_a_saving_without_a_diff_is_explained(run, config, arguments, code, mess
     assert message in done.err
 
 
+@pytest.mark.long
 def test_a_saved_alternative_keeps_the_name_of_the_cluster(run, config):
     run("import", "cluster.yaml")
     assert run("explore", "shop-prod", *ONLY_INSTANCES, "--take", "1", "-o", "cheaper").code == 0
@@ -92,6 +97,7 @@ def test_the_cost_profile_names_the_extended_support_fee(run, config):
     assert any("an extra $365/month" in finding["message"] for finding in found["findings"])
 
 
+@pytest.mark.long
 def test_every_view_of_a_comparison_has_the_assumed_part_of_each_total(run, config):
     Path("small.yaml").write_text(eksctl(group("web", "m5.large", 2)))
     files = ("cluster.yaml", "small.yaml")

@@ -45,7 +45,7 @@ async def served(folder: Path, *options: str) -> AsyncIterator[str]:
         await program.wait()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_page_needs_its_key_and_no_other_host(home: Path, tmp_path: Path) -> None:
     async with served(tmp_path) as address, aiohttp.ClientSession() as session:
         parts = urlsplit(address)
@@ -66,7 +66,7 @@ async def test_the_page_needs_its_key_and_no_other_host(home: Path, tmp_path: Pa
                 shown += message.data.decode(errors="replace")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_foreign_host_and_origin_are_rejected(home: Path, tmp_path: Path) -> None:
     async with (
         served(tmp_path, "--allow-host", "proxy.test") as address,
@@ -129,7 +129,7 @@ def test_files_of_the_server_are_not_opened_from_a_browser(
         opened(str(tmp_path / "prod.yaml"))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.needs("chromium")
 async def test_from_the_start_to_a_download(home: Path, tmp_path: Path) -> None:
     async with (

@@ -45,6 +45,7 @@ def export_to(run, folder, changes):
     return done.err
 
 
+@pytest.mark.long
 def test_fix_lists_the_steps_and_saves_their_script(run):
     Path("shop.yaml").write_text(AL2)
     done = run("fix", "shop.yaml", "--format", "json")
@@ -59,6 +60,7 @@ def test_fix_lists_the_steps_and_saves_their_script(run):
     assert find_scripts(run("fix", "shop.yaml").err) == [script]
 
 
+@pytest.mark.long
 def test_the_script_runs_in_the_folder_of_the_edit_once_that_is_made(
     run, monkeypatch, failing_tools
 ):
@@ -72,6 +74,7 @@ def test_the_script_runs_in_the_folder_of_the_edit_once_that_is_made(
     assert f"called eksctl in {folder}\n" in run_script(script, "yes", env=failing_tools).stdout
 
 
+@pytest.mark.long
 def test_a_later_change_keeps_the_earlier_script(run):
     Path("shop.yaml").write_text(AL2)
     first = run("fix", "shop.yaml").err
@@ -96,6 +99,7 @@ def test_without_a_writable_data_folder_the_commands_are_printed(run, monkeypatc
     assert "eksctl create nodegroup -f shop.yaml --include web-al2023 &&" in said
 
 
+@pytest.mark.long
 def test_a_second_export_names_the_script_of_its_folder(run):
     assert "apply.sh --create" in export_to(run, "out", {})
     script, changes = Path("out/apply/steps.sh"), {"nodes.pools[workers].root.size_gib": 120}
@@ -111,6 +115,7 @@ def test_a_second_export_names_the_script_of_its_folder(run):
     assert script.read_text() == text
 
 
+@pytest.mark.long
 def test_the_script_of_an_export_that_needs_a_new_cluster_only_fails(run, failing_tools):
     export_to(run, "out", {})
     text, changes = Path("out/change.sh").read_text(), {"network.service_cidr": "172.21.0.0/16"}
@@ -142,6 +147,7 @@ def test_a_folder_of_upgrade_steps_has_their_scripts(run, failing_tools):
     assert f"called eksctl in {Path('steps').absolute()}\n" in done.stdout
 
 
+@pytest.mark.long
 def test_the_script_of_a_switch_to_auto_mode_repeats_the_losses_and_checks_first(
     run, failing_tools
 ):

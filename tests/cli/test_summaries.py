@@ -96,7 +96,7 @@ def test_check_wraps_the_whole_remediation_of_each_detailed_finding(run: Run, de
         assert "".join(block.split()).endswith("".join(remedies[rule].replace("`", "").split()))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_check_locates_findings_and_marks_those_that_advise_fixes(run: Run) -> None:
     output = run("check", "shop.yaml").out
     assert re.search(r'\[\*\] Node group "general" allows IMDSv1[^.]+\.\s+\(?shop.yaml:18', output)
@@ -105,7 +105,7 @@ def test_check_locates_findings_and_marks_those_that_advise_fixes(run: Run) -> N
     assert set(re.findall(r"([A-Z]+-\d+)\s+\[\*\]", output)) == {each["rule"] for each in fixed}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "command",
     [
@@ -141,7 +141,7 @@ def test_a_command_in_the_details_stays_on_one_line(run: Run) -> None:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_color_needs_a_terminal_and_is_not_served_from_the_cache(
     run: Run, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -169,7 +169,7 @@ def test_the_cache_keeps_summary_and_details_apart(run: Run) -> None:
     assert max(map(len, details.splitlines())) <= 80
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_environment_enables_production_rules(run: Run) -> None:
     def check(*options: str) -> list[str]:
         return list_rules(run("check", "shop.yaml", "--format", "json", *options).out)
@@ -199,7 +199,7 @@ def test_the_environment_is_not_saved(run: Run) -> None:
     assert "environment: development" in fixed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_whatif_alone_gives_the_same_results_as_each_scenario(run: Run) -> None:
     results = run("whatif", "dev", "--format", "json").out.splitlines()
     assert (
@@ -264,7 +264,7 @@ def test_every_command_has_examples_that_parse(run: Run, name: str) -> None:
         command.make_context(name, arguments)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_terraform_fixes_are_promised_only_if_advise_writes_them(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "main.tf"
     text = """\

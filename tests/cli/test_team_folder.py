@@ -105,7 +105,7 @@ def propose(team, *options):
     return read_design((team.root / "author/designs/p-recommended.yaml").read_bytes(), "p")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", TARGETS)
 def test_a_clone_exports_the_same_bytes_and_has_the_authors_total(team, target):
     team.start(target)
@@ -122,8 +122,7 @@ def test_a_clone_exports_the_same_bytes_and_has_the_authors_total(team, target):
         assert team.total("infra") == (team.total(DESIGN) if changes else total)
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"pods": ["60"]})
+@pytest.mark.long
 @pytest.mark.parametrize("target", TARGETS)
 @pytest.mark.parametrize("pods", ["60", "600"])
 def test_a_derived_design_has_one_price_and_keeps_its_nodes(team, target, pods):
@@ -144,7 +143,7 @@ def test_a_derived_design_has_one_price_and_keeps_its_nodes(team, target, pods):
     assert not [pool for pool in nodes if f'"{pool.name}" are replaced' in said]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", TARGETS)
 def test_one_answer_changes_only_the_lines_that_depend_on_it(team, target):
     team.start(target)
@@ -159,7 +158,7 @@ def test_one_answer_changes_only_the_lines_that_depend_on_it(team, target):
             assert digest.sub(b"", data).split() == digest.sub(b"", expected).split(), name
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_dry_run_prints_the_notice_and_the_diff_and_writes_nothing(team):
     team.start("eksctl")
     edit_design({TYPES: ["m7i.2xlarge"]})
@@ -182,7 +181,7 @@ def test_a_dry_run_prints_the_notice_and_the_diff_and_writes_nothing(team):
     assert "needs -o" in team.say("export", "eksctl", "infra", "--dry-run", code=2)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_command_says_when_the_design_and_the_files_differ(team):
     team.start("eksctl")
     total = team.total("infra")
@@ -194,7 +193,7 @@ def test_every_command_says_when_the_design_and_the_files_differ(team):
     assert "has changed since" not in team.export()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("target", "file"),
     [("eksctl", "shop.yaml"), ("kops", "shop.yaml"), ("cloudformation", "shop.yaml"),
@@ -214,8 +213,7 @@ def test_a_hand_edit_of_the_files_is_priced_and_named(team, target, file):
     assert (FOLDER / file).read_text() == edited
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"preset": ["ha-kops", "spot-saver", "eks-auto"]})
+@pytest.mark.long
 @pytest.mark.parametrize(("preset", "target"), PRESET_TARGETS)
 def test_the_folder_has_the_price_of_its_design_and_no_other_findings(team, preset, target):
     team.start(target, answer_preset(preset))
@@ -226,7 +224,7 @@ def test_the_folder_has_the_price_of_its_design_and_no_other_findings(team, pres
     assert folder.evaluation.bill.total == design.evaluation.bill.total
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_fix_points_to_the_design_for_what_the_files_do_not_show(team):
     team.start("eksctl", answer_preset("eks-standard", {"security.image_scanning": False}))
     rules = {f.rule for f in api.load(DESIGN).evaluation.findings.fired}
@@ -235,14 +233,14 @@ def test_fix_points_to_the_design_for_what_the_files_do_not_show(team):
     assert f"k8s-advisor fix infra/{DESIGN_FILE}" in said
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_unedited_folder_is_read_without_generating_it_again(team, monkeypatch):
     team.start("terraform")
     monkeypatch.delattr("advisor.actions.export_history.earlier_export.generate_again")
     assert team.total("infra") == team.total("shop")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_fix_in_place_starts_with_the_notice_and_names_the_design(team):
     team.start("eksctl", answer_preset("eks-standard", {"control_plane.logs": []}))
     said = team.say("fix", "infra", "--rule", "OBS-001", "--in-place")
@@ -260,7 +258,7 @@ def test_a_saved_design_wins_over_a_folder_of_its_name(team):
     assert "m7i.2xlarge" not in team.run("export", "eksctl", "./shop").out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cached_result_follows_the_record(team):
     team.start("eksctl")
     total = team.total("infra")
@@ -269,7 +267,7 @@ def test_a_cached_result_follows_the_record(team):
     assert team.total("infra") != total
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_description_counts_at_once_and_changes_no_cluster(team):
     team.start("eksctl")
     described = {"title": "a", "story": "b", "sources": ["c"], "notes": {"network.cni": "d"}}
@@ -279,7 +277,7 @@ def test_the_description_counts_at_once_and_changes_no_cluster(team):
     assert "Changed since the last export" not in team.export()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_readme_lists_each_step_with_its_command(team):
     team.start("eksctl")
     edit_design({TYPES: ["m7i.2xlarge"]})
@@ -296,14 +294,14 @@ def test_the_creators_access_entry_counts(team):
     assert "IAM-027" not in team.run("check", "infra", "--format", "github").out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_change_that_no_file_shows_is_still_a_change(team):
     team.start("eksctl")
     edit_design({"etcd.expected_db_gib": 1.5})
     assert "Expected etcd database size: not set -> 1.5 GiB" in team.export()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_another_cluster_in_the_folder_inherits_no_node_group_names(team):
     team.start("eksctl")
     edit_design({"name": "store", TYPES: ["m7i.2xlarge"]})
@@ -312,6 +310,7 @@ def test_another_cluster_in_the_folder_inherits_no_node_group_names(team):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize(
     ("old", "new", "left"), [("eksctl", "terraform", "shop.yaml"), ("terraform", "eksctl", ".")]
 )
@@ -325,14 +324,14 @@ def test_what_another_target_left_behind_is_no_second_cluster(team, old, new, le
     assert api.load("./infra", cluster=left).folder_design is None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_report_says_when_the_design_and_the_files_differ(team):
     team.start("eksctl")
     edit_design({TYPES: ["m7i.2xlarge"]})
     assert "has changed since the export" in team.run("report", "infra").out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_variant_of_the_folder_knows_what_was_derived(team):
     team.start("eksctl", propose(team, "--pods", "60"))
     team.run("explore", "infra", "--take", "1", "-o", "variant.yaml")
@@ -349,14 +348,14 @@ def test_a_renamed_design_still_knows_its_last_export(team):
     assert not DesignPlace(store.folder / "shop.yaml", store).read_last_export(FOLDER)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_goals_come_from_the_design_file_before_any_export(team):
     team.start("eksctl")
     edit_design({"workload.egress_gb_month": 50_000})
     assert team.total("infra") == team.total(DESIGN) != team.total("shop")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("is_exported", [False, True])
 @pytest.mark.parametrize("has_met_folder", [False, True])
 def test_a_saved_design_does_not_undo_an_edit_in_the_folder(team, is_exported, has_met_folder):
@@ -379,7 +378,7 @@ def test_a_saved_design_does_not_undo_an_edit_in_the_folder(team, is_exported, h
     assert "m7i.2xlarge" in next((FOLDER / COPIES_FOLDER).rglob(f"{DESIGN_FILE}.bak")).read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_saved_design_that_has_the_edit_too_is_exported(team):
     team.start("eksctl")
     edit_design({TYPES: ["m7i.2xlarge"]})
@@ -391,7 +390,7 @@ def test_a_saved_design_that_has_the_edit_too_is_exported(team):
     assert "store.acme.test" in DESIGN.read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", ["kops", "terraform"])
 def test_a_fresh_export_has_no_finding_that_its_design_lacks(team, target):
     design = propose(team, "--tool", target)
@@ -405,7 +404,7 @@ def test_a_fresh_export_has_no_finding_that_its_design_lacks(team, target):
     assert list_rules(FOLDER) - {"TF-008"} == list_rules(DESIGN) == list_rules(saved)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("has_design_file", [True, False])
 def test_ask_in_place_edits_the_design_of_a_clone(team, monkeypatch, has_design_file):
     team.start("eksctl")
@@ -432,7 +431,7 @@ def test_ask_in_place_never_saves_a_copy(team, arguments, reason):
     assert not DesignStore().names()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_ask_names_an_error_that_will_stop_the_export_and_its_fix(team):
     answers = ("--answer", "etcd-topology=stacked", "--answer", "tool=cloudformation")
     said = team.say("ask", "spot-saver", "--name", "own", *answers, "--no-input")
@@ -442,7 +441,7 @@ def test_ask_names_an_error_that_will_stop_the_export_and_its_fix(team):
     team.run("export", "cloudformation", "own")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_ask_on_the_folder_saves_a_copy_whose_export_counts_as_an_edit(team):
     team.start("eksctl")
     team.become("colleague")
@@ -457,7 +456,7 @@ def test_ask_on_the_folder_saves_a_copy_whose_export_counts_as_an_edit(team):
     assert "b.acme.test -> apps.acme.test" in team.export(source="shop", code=2)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_sizes_in_the_variables_file_are_named_before_a_step_resizes(team):
     team.start("terraform")
     (FOLDER / "terraform.tfvars").write_text("workers = { min = 4, desired = 4, max = 8 }\n")
@@ -467,7 +466,7 @@ def test_sizes_in_the_variables_file_are_named_before_a_step_resizes(team):
     assert "without the nodes that your edits" in notice
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_export_that_would_undo_an_upgrade_of_the_files_says_so(team):
     team.start("terraform", answer_preset("eks-standard", {"kubernetes.version": "1.35"}))
     done = team.run_any("upgrade", "infra", "--to", "1.36", "--step", "1", "--in-place")
@@ -476,7 +475,7 @@ def test_an_export_that_would_undo_an_upgrade_of_the_files_says_so(team):
     assert "Effects: the files go back to Kubernetes 1.35" in team.export("--overwrite")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", ["eksctl", "terraform"])
 def test_an_edit_of_one_group_adds_no_group_that_only_the_files_have(team, target):
     team.start(target, propose(team, "--pods", "600"))
@@ -492,7 +491,7 @@ def test_an_edit_of_one_group_adds_no_group_that_only_the_files_have(team, targe
     assert [pool.name for pool in pools if pool not in edited] == ["workers"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_change_of_the_loaded_pods_is_named_and_priced(team):
     shape = {"name": "web", "replicas": 40, "cpu_millicores": 1500, "memory_mib": 2048}
     design = propose(team, "--pods", "300")
@@ -515,7 +514,7 @@ def test_converted_line_endings_and_deleted_files_are_no_change(team):
     assert (FOLDER / "smoke.sh").read_bytes() == before["infra/smoke.sh"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_converted_import_is_exported_again_from_a_clone(team):
     team.run("export", "eksctl", "eks-standard", "-o", "cluster.yaml")
     team.run("import", "cluster.yaml", "--name", "shop")
@@ -529,7 +528,7 @@ def test_a_converted_import_is_exported_again_from_a_clone(team):
     assert "with terraform" in team.run("cost", "infra").out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_design_file_elsewhere_is_exported_again_from_any_data_folder(team):
     team.target = "eksctl"
     for person, domain in (("a", "a.acme.test"), ("b", "b.acme.test"), ("a", "c.acme.test")):
@@ -540,7 +539,7 @@ def test_a_design_file_elsewhere_is_exported_again_from_any_data_folder(team):
         assert domain in DESIGN.read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_folder_without_the_design_file_gets_it_from_its_record(team):
     team.start("eksctl")
     total, before = team.total("shop"), read_folder()
@@ -569,7 +568,7 @@ def test_conflict_markers_in_the_design_stop_the_export_but_not_the_reading(team
     assert "line 2" in team.say("cost", "infra")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_additional_regions_are_part_of_the_one_cluster(team):
     regions = {"regions.mode": "warm-standby", "regions.additional": ["eu-west-1"]}
     team.start("eksctl", answer_preset("eks-standard", regions))
@@ -582,7 +581,7 @@ def test_additional_regions_are_part_of_the_one_cluster(team):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_printed_offers_keep_the_nodes_and_derive_them_again(team):
     team.start("cloudformation", propose(team, "--pods", "100"))
     before = read_design(DESIGN.read_bytes(), DESIGN_FILE)
@@ -595,7 +594,7 @@ def test_the_printed_offers_keep_the_nodes_and_derive_them_again(team):
     assert [p.instance_types for p in after.nodes.pools] == [before.nodes.pools[0].instance_types]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_folder_whose_workload_has_shrunk_is_offered_other_nodes(team):
     team.start("cloudformation", propose(team, "--pods", "1000"))
     said = team.say("ask", DESIGN, "--answer", "pods=30", "--recommended", "--keep-answers")
@@ -663,7 +662,7 @@ def list_unnumbered_lines(text):
     return set(re.sub(rb"(?m)^\d+\. ", b"", text).splitlines())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("has_import", [True, False])
 def test_only_a_data_folder_with_an_import_keeps_the_values_of_a_copy(team, has_import):
     team.run("export", "eksctl", "eks-standard", "-o", "cluster.yaml")

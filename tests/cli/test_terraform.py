@@ -43,6 +43,7 @@ def infra(tmp_path: Path) -> Path:
     return folder
 
 
+@pytest.mark.long
 def test_values_are_chosen(run: Run, infra: Path) -> None:
     del infra
     for name, version in (("dev", "1.35"), ("prod", "1.33")):
@@ -66,6 +67,7 @@ def test_advice_is_written_in_place_and_can_be_restored(run: Run, infra: Path) -
     assert (infra / "main.tf").read_text("utf-8") == MAIN
 
 
+@pytest.mark.long
 def test_an_upgrade_changes_the_file_with_the_version(run: Run, infra: Path) -> None:
     values = ("infra", "--var-file", "prod.tfvars", "--to", "1.35")
     run("upgrade", *values, "-o", "steps")
@@ -96,6 +98,7 @@ def test_a_module_that_is_called_for_each_makes_several_clusters(run: Run, tmp_p
     assert [row[1] for row in rows] == ["1.34", "1.35"]
 
 
+@pytest.mark.long
 def test_the_authentication_mode_advances_one_step_per_run(run: Run, infra: Path) -> None:
     file = infra / "main.tf"
     file.write_text(MAIN.replace("# none yet", '\n  authentication_mode = "CONFIG_MAP"'), "utf-8")
@@ -116,12 +119,14 @@ def test_a_fix_is_written_whole_or_not_counted(run: Run, infra: Path) -> None:
     assert "No fixes; 1 finding not fixed" in done.err
 
 
+@pytest.mark.long
 def test_an_old_version_does_not_defer_other_fixes(run: Run, infra: Path) -> None:
     (infra / "old.tfvars").write_text('release = "1.28"\n', "utf-8")
     done = run("advise", "infra", "--var-file", "old.tfvars", "--warnings")
     assert '+  cluster_enabled_log_types = ["api", "audit", "authenticator"]' in done.out
 
 
+@pytest.mark.long
 def test_a_module_outside_the_working_directory_is_named(
     run: Run, infra: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

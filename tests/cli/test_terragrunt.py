@@ -174,14 +174,14 @@ def test_finding_points_to_the_line_that_sets_the_value(repository, run):
     assert "NET-023" not in locate_findings(run, "live/prod/eks")  # a unit adds the S3 endpoint
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_advise_edits_the_file_that_sets_the_value(repository, run):
     run("advise", "live/prod/eks", "--rule", "UPG-002", "--in-place")
     assert '"1.35"' in Path(PROD).read_text()
     assert '"1.34"' in Path("live/dev/eks/terragrunt.hcl").read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_advise_adds_an_input_to_the_unit(repository, run):
     run("advise", "live/prod/eks", "--rule", "CP-014", "--environment", "production", "--in-place")
     assert "deletion_protection = true" in Path(PROD).read_text()
@@ -197,7 +197,7 @@ def test_advise_does_not_edit_a_decoded_file(repository, run):
     assert "Cannot edit the version of" in " ".join(done.err.split())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_upgrade_applies_each_unit_with_terragrunt(repository, run):
     text = " ".join(run("upgrade", "-v", "live/prod/eks", "--to", "1.35").out.split())
     for unit in ("eks", "batch"):
@@ -205,7 +205,7 @@ def test_upgrade_applies_each_unit_with_terragrunt(repository, run):
     assert "live/prod/vpc --" not in text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_compare_sees_a_change_in_another_unit(repository, run):
     git = ["git", "-c", "user.name=test", "-c", "user.email=test@example.com"]
     subprocess.run([*git, "add", "live", "common"], check=True)

@@ -87,6 +87,7 @@ def fix(run, *arguments):
     return json.loads(run("fix", *arguments, "--format", "json").out)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("case", UNSELECTED)
 def test_the_fix_of_a_warning_needs_its_name(run, case):
     text, rule, reason = UNSELECTED[case]
@@ -117,6 +118,7 @@ def test_an_assistant_gets_the_instruction_instead_of_the_values(run):
     assert "ignore_changes" in finding.do
 
 
+@pytest.mark.long
 def test_a_named_node_group_saves_nothing_until_it_is_renamed(run):
     named = fix(run, write(STACK), "--saving", "instance-type:web")
     (update,) = named["not_applied"]
@@ -131,6 +133,7 @@ def test_a_named_node_group_saves_nothing_until_it_is_renamed(run):
     assert (unnamed["not_applied"], unnamed["savings"][0]["safe"]) == ([], False)
 
 
+@pytest.mark.long
 def test_a_parameter_is_changed_unless_another_resource_reads_it(run):
     path = Path(write(STACK))
     fix(run, path.name, "--saving", "instance-type:web", "--in-place")
@@ -148,6 +151,7 @@ def test_the_private_endpoint_comes_with_dns_hostnames(run):
     assert "enable_dns_hostnames = true" in diff
 
 
+@pytest.mark.long
 def test_a_folder_with_one_file_is_fixed_like_that_file(run):
     of_file, of_folder = (fix(run, name) for name in (write(EKSCTL), "."))
     assert of_folder["diff"]

@@ -131,7 +131,7 @@ def list_unpriced(cluster):
     }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_literal_values_are_checked_beside_placeholders(run):
     cluster = load(EKSCTL)
     design = cluster.design
@@ -160,13 +160,13 @@ def test_kops_template_has_no_findings_about_its_stand_ins(run):
     assert [line.amount for line in instances] == [None, None]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_fault_beside_a_placeholder_is_still_reported(run):
     cluster = load(EKSCTL.replace("minSize: 4", "minSiz: 4"))
     assert any("minSiz" in finding.message for finding in cluster.evaluation.findings.fired)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_edit_keeps_the_placeholders(run):
     Path("cluster.yaml").write_text(EKSCTL)
     assert run("import", "cluster.yaml", "-o", "design.yaml").code in (0, 1)

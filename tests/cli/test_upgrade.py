@@ -44,7 +44,7 @@ def test_the_plan_of_a_kops_cluster(run: Run, files: Path) -> None:
     assert "kops reconcile" not in flat + script
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_plan_of_an_eks_cluster_that_aws_moves(run: Run, files: Path) -> None:
     done = run("upgrade", "-v", "eks.yaml", "--to", "1.37")
     flat = " ".join(done.out.split())
@@ -73,7 +73,7 @@ def test_an_unset_version_is_not_explained_by_itself(run: Run) -> None:
     assert "does not state the Kubernetes version.\n" in run("upgrade", "unset.yaml").err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cluster_of_2018_gets_the_move_and_on_demand_the_steps(run: Run) -> None:
     done = run("upgrade", "-v", "2018-kops", "--to", "1.36")
     assert done.code == 1
@@ -82,7 +82,7 @@ def test_a_cluster_of_2018_gets_the_move_and_on_demand_the_steps(run: Run) -> No
     assert "Step 26" in run("upgrade", "-v", "2018-kops", "--to", "1.36", "--walk").out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_one_step_is_made_in_place_and_the_next_plan_begins_there(run: Run, files: Path) -> None:
     done = run("upgrade", "kops.yaml", "--step", "1", "--in-place")
     assert done.code == 0, done.err

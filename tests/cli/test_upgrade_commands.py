@@ -44,6 +44,7 @@ def printed(text, program):
     ]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("reference", ["my infra", "my infra/main.tf"])
 def test_commands_keep_the_var_file(run, values, reference):
     out = run("upgrade", "-v", reference, "--var-file", "prod.tfvars").out
@@ -67,6 +68,7 @@ def test_no_options_inside_the_root(run, monkeypatch):
     assert step["commands"][:2] == ["terraform plan -out=step", "terraform apply step"]
 
 
+@pytest.mark.long
 def test_imported_design_is_not_offered_an_edit_in_place(run):
     Path("cluster.yaml").write_text(EKSCTL % "orders", "utf-8")
     run("import", "cluster.yaml")
@@ -85,6 +87,7 @@ def test_names_stay_text_in_markdown(run, way):
     assert "\n# heading" not in out
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "arguments",
     [

@@ -23,7 +23,7 @@ def write_folder(folder: Path, target="kops", preset="ha-kops", **changes) -> Pa
     return folder
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("target", "preset", "reference"),
     [

@@ -33,7 +33,7 @@ def plan(run, monkeypatch):
     return plan_world
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_commands_upgrade_the_running_cluster(plan):
     world = World(node_groups=[node_group("Web_1"), node_group("behind", version="1.33")])
     world.addons[3] = addon("aws-ebs-csi-driver", "v1.50.1", serviceAccountRoleArn=role("ebs"))
@@ -91,7 +91,7 @@ def test_amazon_linux_2_group_is_replaced_and_the_vpc_cni_skips_no_release(plan,
     assert cluster.vpc_cni_releases[:3] == [21, 22, 23]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_self_managed_group_gets_a_launch_template_version_and_a_refresh(plan):
     world = World()
     world.scaling_groups.append(scaling_group("Edge-Nodes", None))

@@ -54,6 +54,7 @@ def server(monkeypatch):
         yield services
 
 
+@pytest.mark.long
 def test_live_plan_has_the_insights_or_a_note(run, server):
     text, data = show(run, *LIVE)
     assert "Update the manifests." in text

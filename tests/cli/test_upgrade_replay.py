@@ -110,7 +110,7 @@ def test_following_the_plan_upgrades_every_component(run, tool, seed):
     assert_upgraded(model, target, manual)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("tool", ["eksctl", "cloudformation", "kubeadm"])
 def test_planning_again_after_each_step_upgrades_every_component(run, tool):
     model, target = create_cluster(tool, 1)
@@ -123,7 +123,7 @@ def test_planning_again_after_each_step_upgrades_every_component(run, tool):
     assert_upgraded(model, target, manual)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("tool", "create"), [("eksctl", Eksctl), ("capa", ClusterApi)])
 def test_the_plan_of_a_design_upgrades_the_groups_that_an_export_renamed(run, tool, create):
     settings = {"provisioner.tool": tool, "provisioner.version": None, "kubernetes.version": "1.35"}

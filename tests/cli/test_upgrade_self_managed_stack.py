@@ -45,7 +45,7 @@ def test_only_the_kubernetes_repository_changes(run, tmp_path, name):
     assert (folder / name).read_text() == sources.replace("v1.35", "v1.36")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("topology", ["stacked", "dedicated"])
 def test_instances_are_replaced_after_the_stack_update(run, tmp_path, topology):
     stages = plan_stages(run, topology)

@@ -82,7 +82,7 @@ def test_node_group_without_a_version_is_tied_to_the_cluster(plan):
     assert second["diff"].count("\n+ ") == 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_module_groups_that_are_behind_catch_up_first(run, plan):
     data = plan(MODULE)
     text = " ".join(run("upgrade", "-v", ".", "--to", "1.35").out.split())

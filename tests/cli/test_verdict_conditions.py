@@ -43,7 +43,7 @@ def read_scenario(run, cluster, pods, scenario):
     return run("whatif", cluster, pods, "--scenario", scenario, "--format", "json")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_report_and_mcp_name_the_assumption(run, tmp_path):
     report, check = (run(command, PREPARED, describe_pods(6)) for command in ("report", "check"))
     assert NO_AUTOSCALER in report.partition("assume")[2]
@@ -60,7 +60,7 @@ def test_price_at_maximum_size_names_a_missing_autoscaler(run, cluster, ending):
     assert re.search(rf"At maximum node count: [^/]+/month{re.escape(ending)}", output)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(10))
 def test_no_two_lines_contradict_each_other(run, seed):
     choose = random.Random(seed)
@@ -92,7 +92,7 @@ def test_no_two_lines_contradict_each_other(run, seed):
         assert result["workloads"]["outcome"] != "unaffected"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_exported_commands_give_karpenter_nodes_access_and_plugins(tmp_path, capsys):
     changes = {
         "nodes.pools[workers].instance_types": ["inf2.xlarge"],

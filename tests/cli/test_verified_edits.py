@@ -113,6 +113,7 @@ def test_node_group_whose_name_is_not_text_does_not_stop_other_fixes(run, sectio
     assert list_rules(advise(run, text, "--rule", "OBS-001")["fixed"]) == ["OBS-001"]
 
 
+@pytest.mark.long
 def test_fix_that_the_patcher_omits_is_not_reported(run, monkeypatch):
     monkeypatch.setattr(eksctl_patch, "_disable_ssh_explicitly", lambda *_: None)
     result = advise(run, OPEN_SSH, "--rule", "SEC-007", "--rule", "OBS-001")
@@ -136,6 +137,7 @@ def test_edit_that_adds_an_error_is_no_fix(run, monkeypatch):
     assert "would" in result["left"][0]["reason"]
 
 
+@pytest.mark.long
 def test_finding_that_only_the_edited_file_has_is_named(run, monkeypatch):
     add_to_every_edit(monkeypatch, "ssh", {"allow": True})
     result = advise(run, EKSCTL, "--rule", "OBS-001")
@@ -193,6 +195,7 @@ def test_old_cluster_gets_a_log_group_named_after_it(run, name, log_group):
     assert resources.get("ClusterLogs", {}).get("Properties", {}).get("LogGroupName") == log_group
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("minor", "is_deferred"), [(17, True), (20, False)])
 def test_old_kops_cluster_defers_only_settings_that_its_release_lacks(run, minor, is_deferred):
     old = next(old for old in old_manifests() if old.minor == minor and old.network == "calico")
@@ -218,6 +221,7 @@ def repository(run):
         Path(folder, "main.tf").write_text(text)
 
 
+@pytest.mark.long
 def test_edit_of_a_shared_module_names_its_effect_on_the_other_users(run, repository):
     options = ("sandbox", "--cluster", "module.blue", "--rule", "SEC-007")
     shared = json.loads(run("advise", *options, "--format", "json").out)["shared_edits"]
@@ -238,6 +242,7 @@ def test_upgrade_names_the_other_users_of_a_module(run, repository):
     assert "The edit also changes sandbox#module.blue" in " ".join(done.err.split())
 
 
+@pytest.mark.long
 def test_terraform_node_groups_from_one_block_are_fixed_together(run):
     text = run("export", "terraform", "eks-standard").out
     assert "for_each = aws_subnet.private" in text
@@ -276,6 +281,7 @@ def test_upgrade_does_not_offer_files_that_keep_the_old_version(run, monkeypatch
     assert (done.code, "it would still set 1.34" in " ".join(done.err.split())) == (2, True)
 
 
+@pytest.mark.long
 def test_upgrade_reports_a_breaking_change_that_its_edit_has_missed(run, monkeypatch):
     monkeypatch.setattr("advisor.actions.upgrade.files.build_fix_edits", lambda *_: [])
     old = next(old for old in old_manifests() if old.minor == 23 and old.network == "calico")
@@ -285,6 +291,7 @@ def test_upgrade_reports_a_breaking_change_that_its_edit_has_missed(run, monkeyp
     assert any(step["unfixed"] for step in json.loads(done.out)["steps"])
 
 
+@pytest.mark.long
 def test_new_cluster_starts_from_the_users_design_and_tool(run, home):
     Path("cluster.yaml").write_text(
         EKSCTL.replace("1.34", "1.31") + "    amiFamily: AmazonLinux2\n"

@@ -43,6 +43,7 @@ def list_settings(design):
     }
 
 
+@pytest.mark.long
 def test_builds_without_retries_run_on_demand_and_are_not_evicted(tmp_path):
     result = propose(
         tmp_path,
@@ -58,18 +59,21 @@ def test_builds_without_retries_run_on_demand_and_are_not_evicted(tmp_path):
     assert result.open_needs == ()
 
 
+@pytest.mark.long
 def test_jobs_that_are_retried_get_spot_with_its_cost(tmp_path):
     result = propose(tmp_path, build_job(), hours_per_week=60, environment="staging")
     assert any(pool.spot_percent for pool in result.recommended.nodes.pools)
     assert "a job loses its work." in result.proposals.trade_off
 
 
+@pytest.mark.long
 def test_one_cron_job_leaves_the_policy_of_the_services(tmp_path):
     result = propose(tmp_path, WEB, build_job("CronJob"))
     assert list_settings(result.recommended) == {("WhenEmptyOrUnderutilized", None)}
     assert "karpenter.sh/do-not-disrupt" in result.proposals.recommended.reason
 
 
+@pytest.mark.long
 def test_a_scaled_gpu_service_gets_keda_and_its_own_policy(tmp_path):
     model = build_deployment("model", 2, "2", "8Gi")
     model["spec"]["template"]["spec"]["containers"][0]["resources"]["limits"] = {
@@ -111,6 +115,7 @@ FINDINGS = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("case", FINDINGS)
 def test_the_proposal_shows_the_errors_of_check_and_what_objects_lack(tmp_path, case):
     objects, rule, subject = FINDINGS[case]
@@ -146,6 +151,7 @@ def test_a_stored_design_keeps_its_policy_and_is_offered_the_answer(tmp_path, ca
     assert "ask old --answer runs=jobs" in " ".join(capsys.readouterr().err.split())
 
 
+@pytest.mark.long
 def test_a_database_that_selects_spot_is_named_with_the_cost(tmp_path):
     database = build_deployment("db", 3, "1", "2Gi") | {"kind": "StatefulSet"}
     database["spec"]["template"]["spec"]["nodeSelector"] = {"karpenter.sh/capacity-type": "spot"}
@@ -155,6 +161,7 @@ def test_a_database_that_selects_spot_is_named_with_the_cost(tmp_path):
     assert "db selects Spot. When EC2 reclaims a Spot node" in proposals.trade_off
 
 
+@pytest.mark.long
 def test_platforms_that_are_skipped_for_one_cause_share_a_note(tmp_path):
     web = build_deployment("web", 3, "1", "2Gi")
     web["spec"]["template"]["spec"]["nodeSelector"] = {"eks.amazonaws.com/instance-category": "m"}

@@ -41,7 +41,7 @@ def test_a_lost_zone_leaves_just_enough(run: Run, preset: str, nodes: str, perce
     assert found["would_have_helped"] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_price_of_more_azs_says_that_it_keeps_the_nodes(run: Run) -> None:
     run("ask", "eks-standard", "--name", "two", "--answer", "zone-count=2", "--recommended")
     note = "The fix with more AZs keeps the current nodes."
@@ -132,7 +132,7 @@ def test_unknown_scenario_lists_the_names(run: Run) -> None:
         assert all(name in done.err for name in ScenarioId), done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_table_prices_a_fix_only_where_something_fails(run: Run, monkeypatch) -> None:
     monkeypatch.setenv("COLUMNS", "200")
     rows = {line.partition("  ")[0]: line for line in run("whatif", "dev").out.splitlines()}
@@ -143,7 +143,7 @@ def test_the_table_prices_a_fix_only_where_something_fails(run: Run, monkeypatch
     assert rows["Node fails"].endswith("Unaffected (10 min failover)")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("instance_type", "least", "desired", "settings"),
     [
@@ -178,7 +178,7 @@ def test_all_commands_give_the_same_result(run, instance_type, least, desired, s
 DATABASE = "applications: [{name: db, replicas: 1, critical: true, volume: ebs}]"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("settings", "headline", "summary"),
     [

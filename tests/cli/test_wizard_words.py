@@ -63,7 +63,7 @@ def test_a_mistake_names_the_right_command_and_saves_nothing(run, home, command,
     assert DesignStore(home).names() == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_propose_announces_every_name_that_it_saves_and_ask_takes_the_short_one(run, home):
     done = run("propose", "--pods", "20", "--tool", "kops", "--name", "shop")
     announced = {word.strip(".,;") for word in done.out.split() if word.startswith("shop-")}

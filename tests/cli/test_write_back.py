@@ -54,6 +54,7 @@ def module(run):
     return file
 
 
+@pytest.mark.long
 def test_a_written_value_can_be_changed_again_and_reverted(run, config):
     for number, size in enumerate((9, 10, 6)):
         config.write_text(config.read_text() + f"# note {number}\n")
@@ -63,6 +64,7 @@ def test_a_written_value_can_be_changed_again_and_reverted(run, config):
     assert config.read_text() == EKSCTL + "# note 0\n# note 1\n# note 2\n"
 
 
+@pytest.mark.long
 def test_a_conflict_is_named_and_overwrite_resolves_only_that(run, config):
     config.write_text(EKSCTL.replace("maxSize: 6", "maxSize: 12") + "# ours\n")
     change({MAX: 9})
@@ -100,6 +102,7 @@ def test_a_design_file_moves_together_with_its_source(run):
     assert Path("moved/shop.yaml").read_text().endswith("maxSize: 9\n# ours\n")
 
 
+@pytest.mark.long
 def test_the_other_clusters_of_a_file_are_kept(run):
     own = run("export", "kops", "ha-kops").out.replace("ha-kops", "shop")
     file, other = Path("both.yaml"), own.replace("shop", "billing")
@@ -171,6 +174,7 @@ def test_owner_and_mode_are_kept(run, config, command):
     assert (status.st_uid, status.st_gid, status.st_mode & 0o777) == (1234, 5678, 0o640)
 
 
+@pytest.mark.long
 def test_outside_edits_enter_the_design_which_keeps_its_comments_and_answers(run, config):
     change({"workload.pods": 30, "goals.environment": "staging", MAX: 9})
     run("export", "eksctl", "shop", "-o", "shop.yaml")
@@ -187,6 +191,7 @@ def test_outside_edits_enter_the_design_which_keeps_its_comments_and_answers(run
     assert updated.model_copy(update={"origin": fresh.origin}) == fresh
 
 
+@pytest.mark.long
 def test_values_from_outside_the_files_stay_in_the_design(run, monkeypatch):
     text = TERRAFORM.replace('"m6i.large"', "var.type").replace('region = "eu-west-1"', "")
     Path("main.tf").write_text(text + 'variable "type" {}\n')
@@ -210,6 +215,7 @@ def test_values_from_outside_the_files_stay_in_the_design(run, monkeypatch):
     assert [pool.name for pool in after.nodes.pools] == ["web", "burst"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("tool", ["eksctl", "cloudformation"])
 def test_a_node_group_in_another_file_stays_pending(run, tool):
     syntax = SYNTAXES[tool]
@@ -243,6 +249,7 @@ def test_a_read_only_or_piped_design_still_writes(run, config, reference):
     assert "Note: The design was not updated" in done.err
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("has_same_home", [True, False])
 @pytest.mark.parametrize("interruption", ["kill", "full disk"])
 def test_the_next_run_recovers_from_an_interruption_between_the_two_writes(
@@ -272,6 +279,7 @@ def test_the_next_run_recovers_from_an_interruption_between_the_two_writes(
     assert (export().code, config.read_text()) == (0, EKSCTL)
 
 
+@pytest.mark.long
 def test_a_write_without_changes_keeps_what_the_manifests_added(run):
     run("export", "eksctl", "spot-saver", "-o", "out/")
     run("import", "out", "--name", "shop")

@@ -8,7 +8,7 @@ from advisor import presets
 from tests.unit.test_export_refusal_cases import export
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("had_error", [False, True])
 def test_only_a_new_error_stops_a_write_back(run, tmp_path, had_error):
     file = tmp_path / "cluster.yaml"

@@ -20,7 +20,7 @@ from ruamel.yaml import YAML
 from tests.contract.test_write_back import DAY, open_in_wizard
 from tests.support.shared_cluster import SYNTAXES
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 VALUES = {"max": (6, 9, 12, 15), "root.size_gib": (50, 60, 70)}
 DEFAULT_MAX = 6

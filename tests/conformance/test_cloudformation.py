@@ -40,7 +40,7 @@ from tests.support.sample_sizes import sample_size
 from tests.unit.formats.aws.writing.test_addon_permissions import CERT_MANAGER, IRSA
 from tests.unit.formats.cloudformation.test_export import VARIANTS
 
-pytestmark = pytest.mark.conformance
+pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 CATALOG = bundled()
 RULES = RuleBook.bundled(CATALOG)
@@ -151,7 +151,6 @@ NOT_SO = {
 """Checks of checkov that are not right here, and why."""
 
 
-@pytest.mark.long
 @pytest.mark.needs("checkov")
 def test_checkov_finds_nothing_that_is_right(tmp_path: Path) -> None:
     # The architectures of 2016 and 2018 have the weaknesses of their years.

@@ -65,6 +65,7 @@ def folder(tmp_path: Path) -> ExportedFolder:
     return ExportedFolder(tmp_path, "kops", answer_preset("ha-kops"))
 
 
+@pytest.mark.long(except_first=True)
 @pytest.mark.needs("shellcheck")
 @pytest.mark.parametrize(("name", "target"), CASES)
 def test_shellcheck_finds_nothing(tmp_path: Path, name: str, target: str) -> None:

@@ -337,7 +337,7 @@ def test_whatif_offers_a_zone_that_the_cluster_can_take(tool, changes, offered):
     assert [remedy.values for remedy in remedies if ZONES in remedy.values] == offered
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("edited", ["saved design", "design of the folder"])
 def test_folder_records_the_zones_and_then_stays_the_same(run, edited):
     run("ask", "eks-standard", "--name", "shop", "--answer", f"{ZONES}=[{A},{B}]", "--no-input")

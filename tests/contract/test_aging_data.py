@@ -48,6 +48,7 @@ def create_context(day):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize(
     ("preset", "tool"),
     [
@@ -145,7 +146,7 @@ def test_every_addon_of_a_new_design_can_be_installed(name):
     assert [addon.unsupported for addon in addons if addon.unsupported] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("chart_ranges")
 def test_proposals_have_the_newest_version_and_the_wizard_agrees():
     proposals = api.propose(create_context(DATA_DAY), pods=20).proposals
@@ -160,7 +161,7 @@ def test_proposals_have_the_newest_version_and_the_wizard_agrees():
     assert CATALOG.calendar.versions("eks")[-1] in versions
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_propose_says_that_the_calendar_has_run_out():
     proposals = api.propose(create_context(LATER), pods=20, tool="eksctl").proposals
     assert f"support calendar (dated {DATA_DAY}) has run out" in proposals.notes[0]

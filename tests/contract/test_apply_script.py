@@ -125,6 +125,7 @@ def find_faults(journey, kind, position, lost_reply, resumed):
         yield f"the next run leaves {different}"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", ["creation", "change"])
 @pytest.mark.parametrize("target", TARGETS)
 def test_it_stops_at_each_failure_and_the_next_run_finishes(travel, target, kind, pytestconfig):
@@ -254,7 +255,7 @@ def test_a_half_failed_creation_resumes_or_says_what_to_delete(travel, target, s
     assert folder.read_state() == state
 
 
-@pytest.mark.long(except_for={"stop": ["late"]})
+@pytest.mark.long
 @pytest.mark.parametrize("stop", ["early", "late"])
 @pytest.mark.parametrize("target", TARGETS)
 def test_a_creation_that_is_resumed_with_a_later_export_ends_as_that(
@@ -273,6 +274,7 @@ def test_a_creation_that_is_resumed_with_a_later_export_ends_as_that(
     assert folder.read_state() | {"receipts": []} == state | {"receipts": []}
 
 
+@pytest.mark.long
 def test_a_new_cluster_rejects_a_fixed_change_that_its_folder_had_before(tmp_path):
     first, second = ({"network.vpc_cidr": f"10.{number}.0.0/16"} for number in (0, 9))
     folder = AppliedFolder(tmp_path, "kops", build_design("kops", first))
@@ -284,6 +286,7 @@ def test_a_new_cluster_rejects_a_fixed_change_that_its_folder_had_before(tmp_pat
     assert "needs a new cluster" in folder.run("./apply.sh --yes").output
 
 
+@pytest.mark.long
 def test_the_plan_after_four_edits_has_at_most_six_steps(tmp_path):
     roles = [grant(ADMINS, "admin"), grant(AUDITORS, "admin")]
     changes = {"identity.roles": roles, f"{WORKERS}.group_per_zone": True}
@@ -301,6 +304,7 @@ def test_the_plan_after_four_edits_has_at_most_six_steps(tmp_path):
     assert not folder.account.cluster.is_public
 
 
+@pytest.mark.long
 def test_a_listed_step_creates_a_new_standby_and_leaves_a_finished_one_alone(tmp_path):
     folder = AppliedFolder(tmp_path, "cloudformation", build_design("cloudformation"))
     folder.edit(STORED_STANDBY)

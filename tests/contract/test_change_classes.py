@@ -138,7 +138,7 @@ def find_wrong_warnings(first, second, settings):
         yield f"{restarts} replaces the control plane unannounced"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", CLUSTERS)
 def test_the_warning_says_what_the_files_and_commands_do(name, request):
     design, target = build_cluster(*CLUSTERS[name]), CLUSTERS[name][1]

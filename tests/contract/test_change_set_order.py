@@ -155,7 +155,7 @@ def apply_last_export(tmp_path, *edits, shell="bash"):
     return stack
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @named_cases(
     "edits, updates",
     {
@@ -171,7 +171,7 @@ def test_launch_template_changes_apart_from_other_settings(tmp_path, edits, upda
     assert len(apply_last_export(tmp_path, *edits).updates) == updates
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.needs("zsh")
 def test_all_change_sets_work_in_zsh(tmp_path):
     assert len(apply_last_export(tmp_path, VOLUME | MAXIMUM | POD_CIDR, shell="zsh").updates) == 3
@@ -264,7 +264,7 @@ def test_reference_in_an_unusual_layout_stops_the_steps(tmp_path):
     assert f"write each reference to it as {SHORT_FORM}" in done.output
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_stack_gets_the_pod_cidr_alone_first(tmp_path):
     first, second = apply_last_export(tmp_path, POD_CIDR).updates
     assert first == ["PodCidr"]
@@ -280,7 +280,7 @@ def test_template_that_cannot_take_the_cidr_stops_the_steps(tmp_path):
     assert "Cannot add PodCidr" in done.output
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @named_cases(
     "target, vpc, before, after",
     {

@@ -33,7 +33,7 @@ from advisor.tui.editing.open_design import OpenDesign
 from tests.support.sample_sizes import is_exhaustive
 from tests.unit.recommend.sessions import get_context
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 ENVIRONMENTS = ("production", "staging", "development")
 ROLE = "arn:aws:iam::111122223333:role/"

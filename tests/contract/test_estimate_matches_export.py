@@ -144,8 +144,7 @@ def test_settings_that_a_tool_does_not_apply_literally(preset, tool, changes):
     assert find_differences(replace(presets.load(preset), provisioner | changes)) == []
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"pods": [5, 60, 1_000]})
+@pytest.mark.long
 @pytest.mark.parametrize("pods", WORKLOAD_PODS)
 def test_proposals(pods):
     vcpus, memory = get_default_pod_requests(bundled())
@@ -161,7 +160,7 @@ def test_proposals(pods):
         assert runs_spot == any(pool.spot_percent for pool in design.nodes.pools)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("hours", [168, 40])
 def test_proposals_with_several_node_groups(hours):
     folder = Path(__file__).parents[1] / "conformance" / "workloads"
@@ -175,7 +174,7 @@ def test_proposals_with_several_node_groups(hours):
         assert not api.export(api.load(design), design.provisioner.tool).refused
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", TARGETS)
 def test_random_designs(target, request):
     wanted = 200 if request.config.getoption("exhaustive") else 4

@@ -31,7 +31,7 @@ from tools.wizard_screen import wait_until_idle
 home, run = cli.home, cli.run
 AT = TODAY.isoformat()
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 
 CHOICES = {

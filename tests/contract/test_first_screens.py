@@ -224,7 +224,7 @@ def test_upgrade_keeps_the_commands_of_the_steps_for_the_details(run):
     assert "eksctl upgrade cluster" not in summary
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_upgrade_never_hides_the_loss_of_local_disks(run):
     Path("cluster.yaml").write_text(EKSCTL.replace("c4.2xlarge", "i4i.2xlarge"))
     plan = json.loads(run("upgrade", "cluster.yaml", "--format", "json").out)

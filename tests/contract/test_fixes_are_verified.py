@@ -81,7 +81,7 @@ def pytest_generate_tests(metafunc):
     metafunc.parametrize("kind", ["manifests", "examples", "designs", *mutants])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_check_confirms_every_reported_fix(kind, tmp_path, pytestconfig, record_property):
     is_exhaustive, store = pytestconfig.getoption("exhaustive"), DesignStore(tmp_path / "home")
     with_fix = {rule.id for rule in create_context(DAY).rules.rules if rule.fix}

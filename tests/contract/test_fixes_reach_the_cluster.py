@@ -112,7 +112,7 @@ def list_faults(checked, advice, behavior, store):
     yield from (f'{name} says "{other}"' for name, other in others.items() if other is not behavior)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("tool", TARGETS)
 def test_all_front_ends_agree_on_how_a_fix_is_applied(
     tool, tmp_path, pytestconfig, monkeypatch, record_property

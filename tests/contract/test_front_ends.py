@@ -93,7 +93,7 @@ def test_every_format_has_a_case():
     assert set(reader_names()) <= INPUTS.keys()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("case", INPUTS)
 def test_findings_totals_and_files_agree(case, run, context, tools):
     reference, var_files = write_input(case)
@@ -217,7 +217,7 @@ def test_a_wrong_name_for_the_only_cluster_is_rejected(command, run):
     assert ": eks-standard." in done.err
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("command", ["advise --rule ETCD-011", "upgrade --step 1"])
 @pytest.mark.parametrize("index", [0, 1])
 def test_editing_one_cluster_equals_editing_it_in_a_separate_file(command, index, run):

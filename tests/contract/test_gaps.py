@@ -316,7 +316,7 @@ def test_exit_codes_agree(arguments, code, folder, server, run, monkeypatch):
     assert run(*arguments.split(), "--at", AT).code == code
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_upgrade_plan_does_not_take_unread_addons_for_missing_ones(run, monkeypatch):
     with aws.aws_services() as account:
         World().answer_at(account)
@@ -330,7 +330,7 @@ def test_an_upgrade_plan_does_not_take_unread_addons_for_missing_ones(run, monke
     assert "Cilium" not in text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_saved_import_gives_the_answer_of_its_files(answers, folder, run, monkeypatch):
     monkeypatch.chdir(folder)
     run("import", TERRAFORM, "--name", "copy")
@@ -344,7 +344,7 @@ def test_a_saved_import_gives_the_answer_of_its_files(answers, folder, run, monk
     assert list_json_gap_keys(checked["gaps"]) == answer.gaps
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cached_result_follows_the_node_pool_file(run):
     write_root("infra", node_pool=NODE_POOL.replace("al2@", "al2023@"))
     first, cached = run("check", "infra", "--at", AT), run("check", "infra", "--at", AT)
@@ -401,6 +401,7 @@ def test_api_functions_agree(function, reference, answers):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 def test_mcp_tools_agree(tool, reference, answers, folder, context):
     answer, tools = answers[reference], AdvisorTools(folder, context, default_date=AT)
     source = {"designs": [reference, "dev"]} if tool == "compare" else {"design": reference}

@@ -259,7 +259,7 @@ def list_combinations():
             yield pytest.param(name, list_offers, id=f"{name}-{list_offers.__name__}")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("name", "list_offers"), list(list_combinations()))
 def test_a_front_end_avoids_or_names_each_loss(run, name, list_offers):
     texts, source = INPUTS[name]

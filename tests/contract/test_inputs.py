@@ -353,7 +353,7 @@ def test_the_api_takes_every_input():
 CONTEXT_ARGUMENTS = inspect.signature(api.Context.create).parameters.keys()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("use_case", put_check_first(COMMANDS))
 def test_a_command_reflects_each_input(use_case, run, home, findings, monkeypatch):
     started = []
@@ -389,7 +389,7 @@ def test_a_command_reflects_each_input(use_case, run, home, findings, monkeypatc
     assert list_ignored_inputs(use_case, list_names(use_case), call, findings) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("use_case", TOOLS)
 def test_a_tool_reflects_each_input(use_case, findings, home):
     servers = {
@@ -405,7 +405,7 @@ def test_a_tool_reflects_each_input(use_case, findings, home):
     assert list_ignored_inputs(use_case, list_names(use_case), call, findings) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("use_case", put_check_first(API_FUNCTIONS))
 def test_an_api_function_reflects_each_input(use_case, findings, home):
     def call(values):

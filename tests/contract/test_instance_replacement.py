@@ -53,6 +53,7 @@ def stop(folder, line=APPLY, *answers):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize(("changes", "order"), [({}, "CCCWW"), (EXTERNAL, "EEEEECCCWW")])
 def test_a_new_ami_replaces_each_instance_after_a_backup(deploy, changes, order):
     folder = deploy(changes)
@@ -66,7 +67,7 @@ def test_a_new_ami_replaces_each_instance_after_a_backup(deploy, changes, order)
     assert not apply(folder).find("send-command")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("edit", "order"),
     [
@@ -94,7 +95,7 @@ def test_the_plan_announces_the_replacement_and_starts_none(deploy):
     assert not folder.account.terminated
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_only_a_person_turns_on_the_encryption_of_secrets(deploy):
     folder = deploy({"security.secrets_encryption": False}, has_new_ami=False)
     folder.edit({"security.secrets_encryption": True})
@@ -102,7 +103,7 @@ def test_only_a_person_turns_on_the_encryption_of_secrets(deploy):
     assert not folder.account.list_outdated()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_instances_stay_until_someone_confirms(deploy):
     folder = deploy()
     apply(folder, "./change.sh", "yes", "skip", "skip")
@@ -117,6 +118,7 @@ def test_instances_stay_until_someone_confirms(deploy):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize(
     ("changes", "warning", "refusal", "order"),
     [
@@ -134,7 +136,7 @@ def test_only_a_person_accepts_downtime_or_no_backup(deploy, changes, warning, r
     assert list_terminated_kinds(folder) == order
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_yes_replaces_the_workers_of_a_sole_control_plane_node(deploy):
     folder = deploy(SOLE_SERVER | NO_BACKUPS, has_new_ami=False)
     folder.edit({f"{WORKERS}.labels": {"team": "shop"}})
@@ -150,7 +152,7 @@ def test_nothing_is_terminated_while_a_member_is_down(deploy):
     assert list_terminated_kinds(folder) == ""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("verb", "order"), [("drain", ""), ("terminate-instance", "C")])
 def test_a_member_that_fails_halfway_stops_the_replacement(deploy, verb, order):
     folder = deploy()
@@ -168,7 +170,7 @@ def test_a_member_that_fails_halfway_stops_the_replacement(deploy, verb, order):
     assert list_terminated_kinds(folder) == order
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_replacement_that_never_starts_stops_the_run(deploy):
     folder = deploy()
     folder.toolbox.tools["sleep"] = lambda call: ""
@@ -190,14 +192,14 @@ def test_nothing_is_terminated_if_etcd_has_other_members_than_the_stack(deploy):
     assert list_terminated_kinds(folder) == ""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_external_etcd_cannot_grow(deploy):
     folder = deploy(EXTERNAL)
     folder.edit({"etcd.members": 7})
     assert "needs a new cluster" in stop(folder)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_outdated_successor_from_a_warm_pool_is_waited_for_and_named(deploy):
     folder = deploy(has_new_ami=False)
     folder.edit({f"{WORKERS}.labels": {"team": "shop"}})
@@ -213,7 +215,7 @@ def test_an_outdated_successor_from_a_warm_pool_is_waited_for_and_named(deploy):
     assert list_terminated_kinds(folder) == "WW"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_instance_that_something_else_replaces_is_waited_for(deploy):
     folder = deploy(EXTERNAL)
     instances, account = folder.instances, folder.account
@@ -271,7 +273,7 @@ def test_only_a_person_erases_the_instance_store_of_workers(deploy):
     assert list_terminated_kinds(folder) == "WW"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_worker_that_is_gone_since_it_was_listed_does_not_stop_the_others(deploy):
     folder = deploy()
     apply(folder, "./change.sh", "yes", "skip", "skip")
@@ -282,7 +284,7 @@ def test_a_worker_that_is_gone_since_it_was_listed_does_not_stop_the_others(depl
     assert other not in folder.account.in_service
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_instance_changes_its_minor_version(deploy):
     folder = deploy(EXTERNAL, has_new_ami=False)
     folder.edit({"kubernetes.version": "1.36"})
@@ -298,7 +300,7 @@ def test_no_instance_changes_its_minor_version(deploy):
     assert list_terminated_kinds(folder) == ""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_older_stack_is_neither_updated_nor_replaced(deploy):
     folder = deploy()
     topic = folder.account.stack.template["Resources"].pop("AlarmTopic")
@@ -311,7 +313,7 @@ def test_an_older_stack_is_neither_updated_nor_replaced(deploy):
     assert list_terminated_kinds(folder) == ""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_run_resumes_after_any_failed_call(deploy):
     """Each run fails one call later than the one before, even though the call takes effect."""
     folder = deploy({"etcd.topology": "dedicated", "etcd.members": 3})

@@ -183,7 +183,7 @@ def test_the_command_and_the_api_reject_a_number_out_of_bounds(need, side):
         call_api(values)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_tool_and_the_form_have_the_declared_bounds():
     tools = asyncio.run(create_server(AdvisorTools(Path(), get_context())).list_tools())
     schema = next(tool for tool in tools if tool.name == "propose").input_schema

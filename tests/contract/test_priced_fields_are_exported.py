@@ -73,7 +73,7 @@ def find_dropped_fields(target: str, design: Design, count: int | None) -> Itera
             yield f"{path}={value}"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", targets())
 def test_priced_fields_are_exported_or_manual(target: str, request: pytest.FixtureRequest) -> None:
     exhaustive = request.config.getoption("exhaustive")

@@ -57,7 +57,7 @@ def show(run, command, text, *options):
     return run(command, "cluster.yaml", "--at", DAY, *options)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("text", "environment", "tag", "found"), CASES.values(), ids=CASES)
 def test_every_view_leads_with_the_same_problem(run, text, environment, tag, found):
     options = ("--environment", environment) if environment else ()

@@ -27,7 +27,7 @@ from advisor.tui.picture import build_picture
 from advisor.tui.picture.rows import compute_remainder, round_cost
 from advisor.whatif.fixes import assess_mitigation
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 
 @cache

@@ -174,6 +174,7 @@ def list_required_commands(first, second):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize(("preset", "target"), CLUSTERS)
 def test_second_export_applies_each_change_or_warns(preset, target, request, tmp_path):
     first = export_first(preset, target)

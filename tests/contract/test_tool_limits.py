@@ -114,7 +114,7 @@ def test_nat_gateways(tool, base, edit, behavior, releases_addresses):
     assert (LossKind.ADDRESS in losses) is releases_addresses
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @named_cases(
     "preset, edit, resources",
     {

@@ -120,7 +120,7 @@ def list_safety_steps(procedure):
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("preset", "target"), SAMPLES)
 def test_both_routes_get_the_same_safety_steps(preset, target, tmp_path, monkeypatch, pytestconfig):
     monkeypatch.chdir(tmp_path)

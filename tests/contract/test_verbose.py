@@ -65,6 +65,7 @@ def test_every_command_with_the_flag_is_covered():
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize("command", COMMANDS)
 def test_details_follow_the_default_view(run, command):
     get_details(run, command)

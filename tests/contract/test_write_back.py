@@ -116,7 +116,7 @@ def write_by_upgrade(tool, reference, file, changes, edit_outside):
 MERGING_ROUTES = [write_by_export, write_by_wizard, write_by_reopened_wizard]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("route", [*MERGING_ROUTES, write_by_advise, write_by_upgrade])
 @pytest.mark.parametrize("tool", FILES)
 def test_an_outside_edit_survives_or_the_write_is_refused(
@@ -157,7 +157,7 @@ def test_an_outside_edit_survives_or_the_write_is_refused(
         assert design.control_plane.endpoint.private == (change == "private"), case
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_wizard_writes_back_to_a_kops_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("kops").mkdir()

@@ -95,7 +95,7 @@ def find_faults(text: str, replacement: Replacement, original: tuple) -> Iterato
                 yield f"{reading.path} is {now!r}, as if that were known"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_placeholder_gives_a_gap_and_no_new_error(file, request):
     text = file.read_text("utf-8")

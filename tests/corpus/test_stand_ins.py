@@ -21,7 +21,6 @@ from tests.corpus.program import DAY, exported
 from tests.corpus.stand_ins import AMOUNT, list_other_stand_ins, list_statements, replace_stand_ins
 
 MANIFESTS = {file.stem: file for file in sorted(Path(__file__).parent.glob("manifests/*.yaml"))}
-SAMPLE = ("eksctl-by-hand", "cloudformation-by-hand", "kops-by-hand")
 SAMPLED_DESIGNS = (0, 1, 79, 170)
 """The imports of the last two have an assumed egress path and load balancer scheme."""
 MARK = re.compile(r"(?i)assumed|unknown|not set|not read|~|≥|at least|unpriced|\?$")
@@ -34,7 +33,7 @@ SKIPPED_QUESTION = ("Other settings", "EBS CSI driver | Enabled")
 """With volumes, this question has one option left, so the report omits its row."""
 FOOTNOTE = re.compile(r" \[\d+\]")
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -76,14 +75,12 @@ def iter_unmarked_changes(design: Design, *, with_report: bool = False) -> Itera
             yield f"{'+' if (place, text) in after else '-'} {place}: {text}"
 
 
-@pytest.mark.long(except_for={"manifest": SAMPLE})
 def test_manifest_with_its_report(manifest):
     design = load(MANIFESTS[manifest], get_context()).design
     changes = list(iter_unmarked_changes(design, with_report=True))
     assert not changes, "\n".join(changes)
 
 
-@pytest.mark.long(except_for={"manifest": SAMPLE})
 def test_mutants_of_a_manifest(manifest, tmp_path, request):
     text, file = MANIFESTS[manifest].read_text("utf-8"), tmp_path / "cluster.yaml"
     changes, seen = [], []

@@ -102,6 +102,7 @@ def _places(tree: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[Any, ...]]:
             yield from _places(value, (*path, key))
 
 
+@pytest.mark.long
 @BOUNDED
 @given(data=st.data())
 def test_a_design_with_other_values(place: Path, data: st.DataObject) -> None:
@@ -119,6 +120,7 @@ def test_a_design_with_other_values(place: Path, data: st.DataObject) -> None:
     _check(place, yaml.safe_dump(tree, allow_unicode=True).encode())
 
 
+@pytest.mark.long
 @BOUNDED
 @given(data=st.data())
 def test_a_design_with_values_of_another(place: Path, data: st.DataObject) -> None:

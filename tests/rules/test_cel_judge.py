@@ -33,7 +33,6 @@ TYPES = {
 }
 DYN_KINDS = ("bool", "int", "double", "string", "list")
 """cel-cpp matches no value to a ``dyn`` parameter, so it gets one overload for each of these."""
-SAMPLED_PRESETS = ("2018-kops", "ha-kops", "eks-standard")
 
 
 @cache
@@ -148,15 +147,14 @@ def pytest_generate_tests(metafunc):
         metafunc.parametrize("seed", range(30 if is_exhaustive else 2))
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"preset": SAMPLED_PRESETS})
+@pytest.mark.long
 @pytest.mark.parametrize("preset", presets.names())
 def test_every_condition_and_placeholder(preset):
     sources = sorted({each for rule in whole_book().rules for each in expressions(rule)})
     assert differences(sources, cases_of(preset)) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_rules_on_their_examples(pytestconfig):
     step = 1 if pytestconfig.getoption("exhaustive") else 5
     for rule in whole_book().rules[::step]:
@@ -185,7 +183,7 @@ def changed(source, others, luck):
     return " ".join(words)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_changed_conditions(seed):
     book, luck = whole_book(), random.Random(seed)
     fields = [path.partition("[")[0] for rule in book.rules for path in book.reads(rule.id)]
@@ -202,7 +200,7 @@ VALUES = (
 )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "name",
     [

@@ -46,7 +46,7 @@ def _withhold(facts: Facts, path: str) -> Facts:
     return replace(facts, **roots, assumed={**facts.assumed, **removed})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_guard_turns_a_finding_into_a_pass() -> None:
     tried, passing = 0, set()
     for rule_file in map(read, FILE_NAMES):

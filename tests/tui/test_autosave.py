@@ -5,7 +5,7 @@ import pytest
 from tools.wizard_screen import wait_until_idle
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_later_edit_does_not_postpone_the_recovery_file(wizard, monkeypatch):
     app, timers = wizard("dev"), []
 

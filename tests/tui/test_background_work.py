@@ -100,7 +100,7 @@ def test_only_a_defect_in_the_previews_is_reported(session, error, notes):
     assert len(owner.notes) == notes
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_options_of_a_design_with_manifests_leave_the_keys_free(wizard, monkeypatch):
     threads, iter_previews = {}, previews.iter_previews
 
@@ -149,7 +149,7 @@ async def wait_for_search(comparisons, count):
     return comparisons[count - 1]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_export_shows_no_comparison_of_an_earlier_design(wizard, comparisons):
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=(120, 50)) as pilot:
@@ -167,7 +167,7 @@ async def test_export_shows_no_comparison_of_an_earlier_design(wizard, compariso
         await user.move_to("file:renamed.yaml")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_export_compares_again_after_a_return_and_reports_a_failure(wizard, comparisons):
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=(120, 50)) as pilot:

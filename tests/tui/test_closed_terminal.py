@@ -63,7 +63,7 @@ def _start(home: Path, *, sends_sighup: bool = True) -> tuple[int, int]:
     return process, terminal
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("sends_sighup", [True, False])
 def test_the_program_ends_with_its_terminal_and_keeps_the_work(
     tmp_path: Path, sends_sighup: bool

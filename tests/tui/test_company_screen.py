@@ -50,7 +50,7 @@ def list_notifications(user):
     return [each.message for each in user.app._notifications]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_roles_are_added_edited_and_removed(start):
     async with start() as user:
         await user.press("x right space", then="The default is admin")
@@ -73,7 +73,7 @@ async def test_roles_are_added_edited_and_removed(start):
         assert user.app.screen.look.view == "export"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_oidc_leads_to_its_provider_and_every_key_is_text(start, store):
     async with start("authentication") as user:
         assert "What is the OIDC issuer URL?" in await user.choose("oidc")
@@ -93,7 +93,7 @@ async def test_oidc_leads_to_its_provider_and_every_key_is_text(start, store):
         assert DEV in (store.root / USER_FILE).read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("read_only", "message"), [(True, "read-only mode"), (False, "the design has no roles")]
 )
@@ -106,7 +106,7 @@ async def test_defaults_that_cannot_be_saved_say_why(start, read_only, message):
         assert message in list_notifications(user)[-1]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_defaults_are_shown_and_follow_the_environment_until_saving(start, tmp_path):
     (tmp_path / TEAM_FILE).write_text(
         f"production:\n  identity: {{roles: [{{arn: '{ARN}', permissions: admin}}]}}\n"
@@ -125,7 +125,7 @@ async def test_the_defaults_are_shown_and_follow_the_environment_until_saving(st
         assert (user.design.account.id, len(user.design.identity.roles)) == (None, 1)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_first_screen_ticks_the_frameworks_of_the_environment(start, tmp_path):
     (tmp_path / TEAM_FILE).write_text(
         f"production: {{goals: {{compliance: [pci]}}, account: {{id: {PROD}}}}}"
@@ -144,7 +144,7 @@ async def test_the_first_screen_ticks_the_frameworks_of_the_environment(start, t
         assert TEAM_FILE in list_notifications(user)[0]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_broken_file_stops_a_new_design(start, tmp_path):
     (tmp_path / TEAM_FILE).write_text("account: {id: 1}")
     async with start(preset=None, rules=get_context().rules) as user:

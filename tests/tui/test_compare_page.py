@@ -15,7 +15,7 @@ from advisor.tui.application.startup import prepare_wizard
 from tests.tui import test_in_browser
 from tests.tui.test_new_design import User
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 delivered = test_in_browser.delivered
 SIZE = (120, 40)

@@ -50,7 +50,7 @@ def test_the_largest_line_item_comes_first(judge):
     assert amounts[0] == max(amounts)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_line_item_is_explained_and_leads_to_its_question(wizard):
     app = wizard()
     async with app.run_test(size=(120, 40)) as pilot:
@@ -70,7 +70,7 @@ async def test_a_line_item_is_explained_and_leads_to_its_question(wizard):
         assert app.screen.query_one(QuestionPane).current.key == "nat"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("spare_usd", "is_noted"), [(1, True), (-1, False), (5000, False)])
 async def test_a_budget_within_the_spot_range_is_explained(wizard, judge, spare_usd, is_noted):
     design = presets.load("spot-saver")

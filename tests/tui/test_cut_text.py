@@ -23,7 +23,7 @@ def test_a_label_keeps_its_numbers_whole():
     assert pad_or_truncate(TEXT, 14) == "It costs $…   "
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_reason_of_a_design_says_where_the_rest_is(wizard):
     context = get_context()
     app = wizard(None, rules=context.rules, evaluator=context.evaluate)
@@ -36,7 +36,7 @@ async def test_the_reason_of_a_design_says_where_the_rest_is(wizard):
         assert "… (? shows all)" in await wait_until_idle(pilot)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("query", "mark"), [("region", "more"), ("AZ-006", "…")])
 async def test_the_preview_of_find(wizard, query, mark):
     context = get_context()

@@ -152,7 +152,7 @@ def test_an_option_with_unpriced_charges_shows_no_saving(ask):
     assert "-$" not in row
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_long_list_scrolls_and_shows_the_price_in_each_region(ask):
     question, previews = asked = ask("dev", "region")
     assert len(previews.rows) == len(question.choices)
@@ -162,7 +162,7 @@ def test_a_long_list_scrolls_and_shows_the_price_in_each_region(ask):
     assert not any("…" in line.text.plain for line in lines)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("preset", ["ha-kops", "eks-standard", "eks-auto", "dev"])
 def test_the_short_route_has_no_cut_text_and_its_reasons_are_sentences(
     open_session, catalog, preset
@@ -256,7 +256,7 @@ def test_a_low_pane_leaves_the_end_of_an_explanation_to_the_help(ask, size, is_w
     assert (text == question.why) == is_whole
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(st.sampled_from(MAIN_QUESTIONS), st.integers(56, 130), st.integers(4, 20), st.integers(0, 1))
 def test_no_number_of_a_question_is_cut(ask, decision_id, width, height, cursor):
     asked = ask("ha-kops", decision_id)

@@ -30,6 +30,7 @@ def get_question_key(app):
     return app.screen.query_one(QuestionPane).current.key
 
 
+@pytest.mark.long
 async def test_the_picture_and_the_requirements_follow_the_cursor(wizard):
     app = wizard(source=load_changed("ha-kops", {"goals.monthly_budget_usd": 2900}))
     async with app.run_test(size=USUAL) as pilot:
@@ -51,6 +52,7 @@ async def test_the_picture_and_the_requirements_follow_the_cursor(wizard):
         assert app.work.is_saved
 
 
+@pytest.mark.long
 async def test_the_requirements_are_visible_in_every_view_of_a_small_terminal(wizard):
     app = wizard(source=load_changed("ha-kops", {"goals.monthly_budget_usd": 1500}))
     async with app.run_test(size=SMALL) as pilot:
@@ -60,6 +62,7 @@ async def test_the_requirements_are_visible_in_every_view_of_a_small_terminal(wi
             assert re.search(r"\$2,\d+/mo\w*  ✖ Budget", text.splitlines()[0])
 
 
+@pytest.mark.long
 async def test_one_key_takes_the_recommendation_and_the_old_answer_restores_the_design(wizard):
     app = wizard()
     async with app.run_test(size=SMALL) as pilot:
@@ -75,6 +78,7 @@ async def test_one_key_takes_the_recommendation_and_the_old_answer_restores_the_
         assert get_question_key(app) != "zone-count"
 
 
+@pytest.mark.long
 async def test_help_has_the_background_that_the_table_leaves_out(wizard):
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -84,6 +88,7 @@ async def test_help_has_the_background_that_the_table_leaves_out(wizard):
         assert "How private nodes reach" in await wait_until_idle(pilot)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("how", ["type", "paste", "paste after Esc"])
 async def test_a_text_question_takes_text_at_once(wizard, how):
     app = wizard("eks-private")
@@ -111,6 +116,7 @@ async def test_a_paste_waits_for_the_keys_before_it(wizard):
         assert VPC in await wait_until_idle(pilot)
 
 
+@pytest.mark.long
 async def test_navigation_keys_work_until_a_text_is_typed(wizard):
     app = wizard()
     async with app.run_test(size=SMALL) as pilot:
@@ -122,6 +128,7 @@ async def test_navigation_keys_work_until_a_text_is_typed(wizard):
         assert app.screen.look.step == "ingress"
 
 
+@pytest.mark.long
 async def test_a_stored_design_offers_to_resize_its_nodes(wizard, store):
     store.save("prod", presets.load("eks-standard"))
     app = wizard(source=open_design("prod", store))
@@ -137,6 +144,7 @@ async def test_a_stored_design_offers_to_resize_its_nodes(wizard, store):
         assert app.work.design.nodes.pools[0].min > 6
 
 
+@pytest.mark.long
 async def test_previews_of_a_question_that_was_just_left_are_dropped(wizard):
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -148,6 +156,7 @@ async def test_previews_of_a_question_that_was_just_left_are_dropped(wizard):
         assert "Recommended  3 nodes" in text
 
 
+@pytest.mark.long
 def test_the_first_paint_does_not_wait_for_networkx():
     code = (
         "import sys, advisor.tui.application.startup, advisor.tui.application.app\n"
@@ -160,6 +169,7 @@ def test_the_first_paint_does_not_wait_for_networkx():
     assert result.stdout == "set()\n"
 
 
+@pytest.mark.long
 async def test_the_options_are_compared_even_if_the_process_stalls(wizard, monkeypatch):
     app = wizard()
     async with app.run_test(size=SMALL) as pilot:

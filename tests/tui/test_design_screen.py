@@ -49,6 +49,7 @@ async def at(pilot: Pilot[WizardResult], app: AdvisorApp, step: Step, key: str) 
     await wait_for_screen(pilot)
 
 
+@pytest.mark.long
 async def test_an_answer_changes_design_bill_and_panel(wizard: Wizard) -> None:
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:
@@ -66,6 +67,7 @@ async def test_an_answer_changes_design_bill_and_panel(wizard: Wizard) -> None:
         assert "Problems !1 ▲1" in text
 
 
+@pytest.mark.long
 async def test_undo_and_redo(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -77,6 +79,7 @@ async def test_undo_and_redo(wizard: Wizard) -> None:
         assert not shown(app).work.design.goals.survive_zone_loss
 
 
+@pytest.mark.long
 async def test_taking_back_many_answers_does_not_bury_the_screen(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE, notifications=True) as pilot:
@@ -85,6 +88,7 @@ async def test_taking_back_many_answers_does_not_bury_the_screen(wizard: Wizard)
         assert screen_text(app).count("Undone") == 1
 
 
+@pytest.mark.long
 async def test_enter_on_the_given_answer_goes_on(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -94,6 +98,7 @@ async def test_enter_on_the_given_answer_goes_on(wizard: Wizard) -> None:
         assert shown(app).work.is_saved
 
 
+@pytest.mark.long
 async def test_an_assumed_answer_is_marked_until_it_is_confirmed(
     opening: Callable[..., WizardContext],
 ) -> None:
@@ -111,6 +116,7 @@ async def test_an_assumed_answer_is_marked_until_it_is_confirmed(
         assert not shown(app).work.design.origin.assumed
 
 
+@pytest.mark.long
 async def test_enter_alone_goes_on_from_lists_pools_numbers_and_texts(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -128,6 +134,7 @@ async def test_enter_alone_goes_on_from_lists_pools_numbers_and_texts(wizard: Wi
         assert screen.work.is_saved
 
 
+@pytest.mark.long
 async def test_a_finding_leads_to_the_question_that_settles_it(wizard: Wizard) -> None:
     app = wizard("ha-kops")
     async with app.run_test(size=WIDE) as pilot:
@@ -136,6 +143,7 @@ async def test_a_finding_leads_to_the_question_that_settles_it(wizard: Wizard) -
         assert current(app) == "control-plane-count"
 
 
+@pytest.mark.long
 async def test_a_number_is_typed_and_taken_by_enter(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -146,6 +154,7 @@ async def test_a_number_is_typed_and_taken_by_enter(wizard: Wizard) -> None:
         assert current(app) != "pods"
 
 
+@pytest.mark.long
 async def test_a_number_shows_what_it_would_change_while_it_is_typed(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -156,6 +165,7 @@ async def test_a_number_shows_what_it_would_change_while_it_is_typed(wizard: Wiz
         assert shown(app).work.is_saved
 
 
+@pytest.mark.long
 async def test_a_wrong_number_keeps_the_design_and_says_why(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -170,6 +180,7 @@ async def test_a_wrong_number_keeps_the_design_and_says_why(wizard: Wizard) -> N
         assert "not a valid answer" not in screen_text(app)
 
 
+@pytest.mark.long
 async def test_a_wrong_number_left_behind_is_reported(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE, notifications=True) as pilot:
@@ -180,6 +191,7 @@ async def test_a_wrong_number_left_behind_is_reported(wizard: Wizard) -> None:
         assert shown(app).work.design.workload.pods == 100
 
 
+@pytest.mark.long
 async def test_what_the_model_refuses_is_said_in_place(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -193,6 +205,7 @@ async def test_what_the_model_refuses_is_said_in_place(wizard: Wizard) -> None:
         assert shown(app).work.design.network.vpc_cidr == "10.0.0.0/16"
 
 
+@pytest.mark.long
 async def test_several_zones_are_switched_one_by_one(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -204,6 +217,7 @@ async def test_several_zones_are_switched_one_by_one(wizard: Wizard) -> None:
         assert "[ ] eu-central-1a" in screen_text(app)
 
 
+@pytest.mark.long
 async def test_a_long_list_is_filtered_and_chosen_from(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -218,6 +232,7 @@ async def test_a_long_list_is_filtered_and_chosen_from(wizard: Wizard) -> None:
         assert shown(app).work.design.placement.region == "eu-west-1"
 
 
+@pytest.mark.long
 async def test_etcd_topology_is_visible_on_eks(wizard: Wizard) -> None:
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:
@@ -228,6 +243,7 @@ async def test_etcd_topology_is_visible_on_eks(wizard: Wizard) -> None:
         assert "○ Stacked (leaves EKS)" in text
 
 
+@pytest.mark.long
 async def test_walking_past_the_last_question_enters_the_next_step(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -241,6 +257,7 @@ async def test_walking_past_the_last_question_enters_the_next_step(wizard: Wizar
         assert current(app) == "memory-requests"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("size", [WIDE, (80, 24)])
 async def test_the_keys_jump_to_an_answer(wizard: Wizard, size) -> None:
     app = wizard()
@@ -259,6 +276,7 @@ async def test_the_keys_jump_to_an_answer(wizard: Wizard, size) -> None:
         assert ("Autoscaler" in text) == (size == WIDE)
 
 
+@pytest.mark.long
 async def test_node_pools_are_copied_asked_apart_and_removed(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -284,6 +302,7 @@ async def test_node_pools_are_copied_asked_apart_and_removed(wizard: Wizard) -> 
         assert [pool.name for pool in shown(app).work.design.nodes.pools] == ["workers-2"]
 
 
+@pytest.mark.long
 async def test_the_mouse_opens_a_question_and_picks_an_option(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -304,6 +323,7 @@ async def test_the_mouse_opens_a_question_and_picks_an_option(wizard: Wizard) ->
         assert "Cost · $/month" in await wait_until_idle(pilot)
 
 
+@pytest.mark.long
 async def test_a_number_shows_what_its_neighbors_cost_and_moves_to_them(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -321,6 +341,7 @@ async def test_a_number_shows_what_its_neighbors_cost_and_moves_to_them(wizard: 
         assert shown(app).work.design.nodes.pools[0].min < 9
 
 
+@pytest.mark.long
 async def test_keys_typed_ahead_meet_what_those_before_them_led_to(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -334,6 +355,7 @@ async def test_keys_typed_ahead_meet_what_those_before_them_led_to(wizard: Wizar
         assert design.workload.cpu_requests_vcpus == 30
 
 
+@pytest.mark.long
 async def test_enter_leads_from_the_last_question_to_export(wizard: Wizard) -> None:
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:
@@ -346,6 +368,7 @@ async def test_enter_leads_from_the_last_question_to_export(wizard: Wizard) -> N
         assert shown(app).look.view == "decide"
 
 
+@pytest.mark.long
 async def test_an_answer_that_is_not_recommended_is_marked_until_it_is_undone(wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -356,6 +379,7 @@ async def test_an_answer_that_is_not_recommended_is_marked_until_it_is_undone(wi
         assert "≠" not in await wait_until_idle(pilot)
 
 
+@pytest.mark.long
 async def test_the_upgrade_plan_opens_and_closes(wizard: Wizard) -> None:
     app = wizard("2018-kops")
     async with app.run_test(size=(120, 40)) as pilot:
@@ -367,6 +391,7 @@ async def test_the_upgrade_plan_opens_and_closes(wizard: Wizard) -> None:
         assert isinstance(app.screen, DesignScreen)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("field", "step"), [("max", 1), ("spot_percent", 10)])
 async def test_each_plus_that_is_typed_ahead_counts(wizard: Wizard, field: str, step: int) -> None:
     app = wizard(keys={"question.more": "+"})
@@ -394,6 +419,7 @@ async def test_q_in_a_text_answer_says_how_to_quit(wizard) -> None:
         assert app.work.is_saved
 
 
+@pytest.mark.long
 async def test_a_key_that_is_typed_ahead_of_its_screen_waits_for_it(wizard) -> None:
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:
@@ -431,6 +457,7 @@ async def test_a_timer_that_mounts_a_widget_after_quitting_is_no_crash(wizard) -
     assert (app.crash, app.return_value) == (None, WizardResult(ExitCode.INTERRUPTED))
 
 
+@pytest.mark.long
 async def test_a_key_that_follows_quitting_does_nothing(wizard) -> None:
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:

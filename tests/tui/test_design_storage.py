@@ -276,7 +276,7 @@ def test_a_cluster_that_was_saved_as_a_design_is_saved_with_each_write(cluster, 
     assert cluster.storage.alert == "not saved"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_saved_import_edits_the_file_that_it_came_from(imported, store):
     original = imported.original
     assert (imported.cluster, original.imported) == (None, None)

@@ -57,7 +57,7 @@ main([])
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("found", "screen"),
     [("", "NewDesignScreen"), ("saved", "StartScreen"), ("export", "StartScreen")],
@@ -146,7 +146,7 @@ def test_the_az_outage_has_its_own_setting_and_is_no_further_scenario():
     assert ScenarioId.ZONE not in offered
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("budget", [None, 90], ids=["recommended", "closest"])
 def test_the_design_that_is_shown_first_stays_the_first(budget):
     answers, shown = build_answers("development", 10, budget, "eu-central-1", "public"), []
@@ -169,7 +169,7 @@ def early(app, store):
     return build
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_early_keys_answer_at_once_or_wait_in_their_order(early):
     app, may_load = early()
     async with app.run_test(size=(80, 24)) as pilot:
@@ -184,7 +184,7 @@ async def test_early_keys_answer_at_once_or_wait_in_their_order(early):
     assert design.placement.region == "us-east-2"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_enter_through_every_question_opens_the_recommendation_once_it_exists(early):
     app, may_load = early()
     async with app.run_test(size=(80, 24)) as pilot:
@@ -195,7 +195,7 @@ async def test_enter_through_every_question_opens_the_recommendation_once_it_exi
         assert app.work.design.placement.region == "eu-central-1"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_start_screen_lists_names_and_moves_before_the_engine(early, store):
     store.save("shop", presets.text("dev"))
     app, may_load = early()
@@ -215,7 +215,7 @@ async def click_text(pilot, text, times=1):
     await pilot.click(offset=(lines[y].index(text), y), times=times)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("before", "clicks", "after"),
     [
@@ -257,7 +257,7 @@ def may_list_alternatives(app, monkeypatch):
     event.set()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("move", "row"), [("down", 1), ("end", -1)])
 async def test_an_early_move_to_an_alternative_waits_for_the_list(
     early, may_list_alternatives, searches, move, row
@@ -274,7 +274,7 @@ async def test_an_early_move_to_an_alternative_waits_for_the_list(
         assert app.work.evaluation.bill == searches[answers].designs[row].evaluation.bill
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("may_list_alternatives")
 @pytest.mark.parametrize("opened_by", ["enter", "click"])
 async def test_keys_work_in_a_design_that_opens_while_a_move_waits(early, opened_by):
@@ -289,7 +289,7 @@ async def test_keys_work_in_a_design_that_opens_while_a_move_waits(early, opened
         await user.press("4", then="Before you deploy")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_an_early_move_does_not_wait_for_the_designs_of_an_invalid_answer(early):
     app, may_load = early()
     async with app.run_test(size=(80, 24)) as pilot:
@@ -300,7 +300,7 @@ async def test_an_early_move_does_not_wait_for_the_designs_of_an_invalid_answer(
         await user.press("end backspace 7", then="★ Recommended")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_broken_company_file_leads_from_the_early_questions_to_its_error(early, app):
     def load_defaults():
         raise AdvisorError("The account ID needs 12 digits.")
@@ -313,13 +313,13 @@ async def test_a_broken_company_file_leads_from_the_early_questions_to_its_error
         await user.press("escape", then="Start from a preset", without="12 digits")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_region_of_the_settings_without_prices_is_explained(app):
     async with AdvisorApp(replace(app.opening, region="eu-north-9")).run_test() as pilot:
         assert "✖" in await User(pilot).wait_for("eu-north-9", without="Searching")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_an_error_of_the_engine_ends_the_wizard_as_it_is(early):
     problem = AdvisorError("Invalid rule pack.")
 
@@ -334,7 +334,7 @@ async def test_an_error_of_the_engine_ends_the_wizard_as_it_is(early):
     assert app.crash is problem
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("keys", "is_sample", "expected"),
     [
@@ -364,7 +364,7 @@ async def test_a_cluster_nearby_is_shown_without_interrupting(app, keys, is_samp
             await user.press("escape", then="orders")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_leaving_the_questions_keeps_their_answers(app):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
@@ -384,7 +384,7 @@ async def test_leaving_the_questions_keeps_their_answers(app):
         assert (app.work.design.name, app.work.design.workload.pods) == ("shop", 60)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_low_screen_has_one_design_with_its_picture_until_the_list_is_entered(app):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
@@ -394,7 +394,7 @@ async def test_a_low_screen_has_one_design_with_its_picture_until_the_list_is_en
         await user.press("enter " * 5, then="Self-managed with kops", without="managed by AWS")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_vpc_id_may_contain_the_key_that_browses_vpcs(app):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)

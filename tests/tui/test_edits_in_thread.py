@@ -60,7 +60,7 @@ async def test_a_thread_returns_its_result_or_raises_its_error():
         await run_in_thread(lambda: 1 / 0)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_interface_thread_derives_nothing(wizard, derivations):
     async with open_new_design(wizard, "2500") as user:
         app, work = user.app, user.app.work
@@ -99,7 +99,7 @@ async def test_the_interface_thread_derives_nothing(wizard, derivations):
     assert threading.main_thread() not in derivations
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_previewed_edit_is_committed(wizard, monkeypatch):
     async with open_new_design(wizard) as user:
         await user.press("up")
@@ -110,7 +110,7 @@ async def test_the_previewed_edit_is_committed(wizard, monkeypatch):
         assert user.app.work.design == user.app.work.drop_inherited_description(edit.design)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_fix_gives_the_nodes_of_its_answer_and_leaves_them_free(wizard):
     async with open_new_design(wizard) as user:
         work, zones = user.app.work, get_question("zone-count")
@@ -148,7 +148,7 @@ async def start_slow_answer(pilot):
     await wait_for_text(pilot.app, "working…")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_keys_and_a_paste_follow_a_slow_answer_in_order(wizard, may_answer):
     app = wizard()
     async with app.run_test(size=SIZE) as pilot:
@@ -165,7 +165,7 @@ async def test_keys_and_a_paste_follow_a_slow_answer_in_order(wizard, may_answer
         assert app.work.design.workload.pods == 77
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_slow_answer_keeps_a_change_that_overtook_it(wizard, may_answer):
     app = wizard()
     async with app.run_test(size=SIZE) as pilot:
@@ -185,7 +185,7 @@ async def test_ctrl_c_does_not_wait_for_an_answer(wizard, may_answer):
     assert (app.return_value.exit_code, app.crash) == (ExitCode.INTERRUPTED, None)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_f_fits_a_missed_budget_again(wizard):
     async with open_new_design(wizard, "1100") as user:
         work = user.app.work
@@ -200,7 +200,7 @@ async def test_f_fits_a_missed_budget_again(wizard):
         assert work.design == missed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("keys", ["s 4 w", "4 w"])
 async def test_saving_and_writing_confirm_the_nodes_once(wizard, monkeypatch, tmp_path, keys):
     threads, notes, confirm = [], [], Session.prepare_confirmation

@@ -55,7 +55,7 @@ def list_problems(opening, design, *, with_savings=False):
     return problems, evaluation
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_tag_selects_the_environment_and_an_upgrade_plan_admits_pending_changes(prepare):
     config = yaml.safe_load(ONE_AZ)
     config["metadata"] |= {"tags": {"env": "stg"}, "version": "1.34"}
@@ -78,6 +78,7 @@ async def test_a_tag_selects_the_environment_and_an_upgrade_plan_admits_pending_
             await pilot.press("escape")
 
 
+@pytest.mark.long
 async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
     Path("shop.yaml").write_text(original := ONE_AZ + "vpc: {nat: {gateway: HighlyAvailable}}\n")
     app = AdvisorApp(prepare())
@@ -112,6 +113,7 @@ async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
     )
 
 
+@pytest.mark.long
 async def test_an_outage_keeps_its_row_until_its_fix_is_known_to_work(prepare):
     caveat = "The fixed cluster may not survive an AZ outage"
     Path("shop.yaml").write_text(ONE_AZ + "vpc: {nat: {gateway: HighlyAvailable}}\n")
@@ -135,6 +137,7 @@ async def test_an_outage_keeps_its_row_until_its_fix_is_known_to_work(prepare):
         )
 
 
+@pytest.mark.long
 async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsaved(prepare):
     Path("shop.yaml").write_text(EKSCTL.replace('"1.34"', '"1.24"'))
     app = AdvisorApp(prepare(environment="production"))
@@ -151,6 +154,7 @@ async def test_an_old_error_does_not_interrupt_writing_and_a_waiver_stays_unsave
         assert "● not writable to files" in text
 
 
+@pytest.mark.long
 async def test_a_fix_that_eksctl_never_applies_is_an_instruction(prepare):
     app = AdvisorApp(prepare(environment="production"))
     async with app.run_test(size=(120, 40)) as pilot:
@@ -169,6 +173,7 @@ async def test_a_fix_that_eksctl_never_applies_is_an_instruction(prepare):
         assert "Not applied to a running cluster" in text
 
 
+@pytest.mark.long
 async def test_an_edit_behind_the_dialog_asks_again_and_the_commands_stay(prepare):
     app = AdvisorApp(prepare(environment="production"))
     async with app.run_test(size=(80, 24)) as pilot:
@@ -196,6 +201,7 @@ async def test_an_edit_behind_the_dialog_asks_again_and_the_commands_stay(prepar
     assert "--nodes-max 9" in read_scripts(app.format_rollouts())
 
 
+@pytest.mark.long
 async def test_plain_commands_can_be_copied_from_the_dialog(prepare):
     app = AdvisorApp(prepare(environment="production"))
     async with app.run_test(size=(80, 24)) as pilot:
@@ -225,6 +231,7 @@ def test_recovered_edits_meet_the_files_as_they_are_now(prepare):
     assert (work.is_saved, opening.recoveries.pending()) == (True, [])
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_reopened", [False, True])
 def test_undoing_the_write_of_a_saved_cluster_keeps_an_outside_edit(prepare, is_reopened):
     opening, owner = prepare(), type("Owner", (), {})()

@@ -16,7 +16,7 @@ from tests.support.vpc_replies import (
 )
 from tests.tui.test_new_design import User
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 
 async def test_a_failed_lookup_loses_nothing_and_pasted_subnets_are_one_edit(wizard, monkeypatch):

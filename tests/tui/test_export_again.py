@@ -62,7 +62,7 @@ def test_the_page_counts_the_manual_steps_of_the_readme():
     assert next(iter_note_rows(exported)).label.plain == f"☐ {count} manual steps"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_filling_in_after_a_write_leads_to_creating_the_cluster(
     wizard, tmp_path, monkeypatch
 ):
@@ -81,7 +81,7 @@ async def test_filling_in_after_a_write_leads_to_creating_the_cluster(
         assert "placeholder" not in text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_after_a_folder_only_a_pipe_gets_the_main_file(wizard, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     app = wizard("dev", export_target="kops")

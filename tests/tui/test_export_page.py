@@ -61,7 +61,7 @@ def load_named(preset, changes=None):
     return LoadedDesign(InputKind.PRESET, design, None)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_page_names_add_ons_and_changes_them(start):
     app = start(build_kops("lab", 1))
     async with app.run_test(size=(120, 50)) as pilot:
@@ -92,7 +92,7 @@ async def test_the_page_names_add_ons_and_changes_them(start):
         assert "platform.git_url" not in [field.key for field in user.export.form.fields]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_accepting_all_lists_the_new_node_groups_and_is_one_edit(start):
     app = start(build_kops("lab", 1))
     async with app.run_test(size=WIDE) as pilot:
@@ -106,7 +106,7 @@ async def test_accepting_all_lists_the_new_node_groups_and_is_one_edit(start):
         assert app.work.design == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_tool_that_cannot_build_the_design_says_what_would_change(wizard):
     app = wizard("eks-auto")
     async with app.run_test(size=WIDE) as pilot:
@@ -121,7 +121,7 @@ async def test_a_tool_that_cannot_build_the_design_says_what_would_change(wizard
         assert app.work.design == presets.load("eks-auto")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_form_ends_with_the_folder_and_one_command(wizard, tmp_path):
     app = wizard("eks-standard")
     async with app.run_test(size=(60, 24)) as pilot:
@@ -145,7 +145,7 @@ async def test_the_form_ends_with_the_folder_and_one_command(wizard, tmp_path):
     assert app.clipboard == "./shop-cloudformation/apply.sh --create"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_click_applies_a_value_and_a_rejected_one_stops_the_write(wizard, tmp_path):
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=WIDE) as pilot:
@@ -165,7 +165,7 @@ async def test_a_click_applies_a_value_and_a_rejected_one_stops_the_write(wizard
     assert "52.28.10.0/24" in (tmp_path / "shop.example/shop.yaml").read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_find_opens_a_section_and_the_help_explains_the_symbols(wizard):
     async with wizard("eks-standard").run_test(size=(80, 24)) as pilot:
         user = User(pilot)
@@ -179,7 +179,7 @@ async def test_find_opens_a_section_and_the_help_explains_the_symbols(wizard):
             assert f" {symbol} " in text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_redraw_right_after_an_arrow_key_keeps_the_move(wizard):
     async with wizard("eks-standard").run_test(size=WIDE) as pilot:
         page = (await open_export(pilot)).export
@@ -191,7 +191,7 @@ async def test_a_redraw_right_after_an_arrow_key_keeps_the_move(wizard):
         assert page.current_row.id == below
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_rejected_design_is_written_to_one_file_after_a_warning(wizard, tmp_path):
     app = wizard(source=load_named("ha-kops", {"etcd.topology": "dedicated"}))
     async with app.run_test(size=WIDE) as pilot:
@@ -205,7 +205,7 @@ async def test_a_rejected_design_is_written_to_one_file_after_a_warning(wizard, 
     assert (tmp_path / "mine.yaml").read_text() == expected.replace("-f shop.yaml", "-f mine.yaml")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_file_of_the_user_is_replaced_only_when_told_so(wizard, tmp_path):
     app, folder = wizard(source=load_named("spot-saver")), tmp_path / "shop-eksctl"
     folder.mkdir()
@@ -225,7 +225,7 @@ async def test_a_file_of_the_user_is_replaced_only_when_told_so(wizard, tmp_path
     assert f"Write {count} files" in screen
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_change_that_needs_a_new_cluster_is_written_only_after_a_question(wizard, tmp_path):
     app, config = wizard(source=load_named("ha-kops")), tmp_path / "shop-kops/shop.yaml"
     async with app.run_test(size=WIDE) as pilot:
@@ -242,7 +242,7 @@ async def test_a_change_that_needs_a_new_cluster_is_written_only_after_a_questio
     assert "networkCIDR: 10.8.0.0/16" in config.read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_each_file_can_be_read_to_its_last_line_and_copied(wizard):
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -262,7 +262,7 @@ async def test_each_file_can_be_read_to_its_last_line_and_copied(wizard):
         assert all(line[:100] in screen for line in app.clipboard.splitlines()[-20:])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_report_is_previewed_and_written(wizard, catalog, tmp_path):
     app = wizard(rules=RuleBook.bundled(catalog))
     async with app.run_test(size=WIDE) as pilot:
@@ -275,7 +275,7 @@ async def test_a_report_is_previewed_and_written(wizard, catalog, tmp_path):
     assert (tmp_path / "ha-kops.html").read_text().lower().startswith("<!doctype html>")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_an_imported_design_is_exported_as_an_edit_of_its_file(wizard, store, catalog):
     file = export("eksctl", presets.load("eks-standard"), catalog).text + "# ours\n"
     design = import_file(file.encode(), "cluster.yaml", catalog=catalog).design
@@ -309,7 +309,7 @@ async def test_the_edit_of_a_file_warns_that_a_node_group_is_replaced(wizard, ca
         await user.wait_for('Node group "web" cannot be')
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_two_saved_designs_get_a_verdict_unless_their_requirements_differ(start, store):
     store.save("one", build_kops("one", 1))
     store.save("three", build_kops("three", 3))

@@ -166,7 +166,7 @@ def test_the_start_screen_lists_the_cluster_once_and_folds_its_copy(design, save
         assert choose_start_item(shown, "shop").note.startswith("behind its folder")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_created_cluster_is_edited_as_if_its_folder_were_opened(
     design, saved, prepare, store
 ):
@@ -193,7 +193,7 @@ async def test_a_created_cluster_is_edited_as_if_its_folder_were_opened(
     assert reopened.session.prepare_answer(PODS, 600).design == edited
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_planned_cluster_keeps_deriving_and_is_asked_once_for_each_export(
     design, saved, prepare
 ):
@@ -214,7 +214,7 @@ async def test_a_planned_cluster_keeps_deriving_and_is_asked_once_for_each_expor
     assert read_design(saved.path.read_bytes(), "shop").observability.log_retention_days == 400
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_fix_is_computed_again_for_the_folder(design, saved, prepare):
     app = AdvisorApp(prepare("shop"))
     async with app.run_test(size=(120, 40)) as pilot:
@@ -233,7 +233,7 @@ async def test_a_fix_is_computed_again_for_the_folder(design, saved, prepare):
         assert app.work.design.origin.exists
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_inside_a_folder_its_cluster_is_selected_and_its_copy_says_that_it_is_behind(
     design, saved, prepare, monkeypatch
 ):

@@ -53,7 +53,7 @@ def test_tab_completes_as_far_as_all_agree() -> None:
     assert complete_common_prefix("x", list_path_completions("x")) == "x"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_file_is_found_by_its_first_letters(wizard: Wizard) -> None:
     app = wizard(None)
     async with app.run_test(size=(80, 24)) as pilot:

@@ -43,7 +43,7 @@ def test_a_wrong_vpc_gets_one_line_without_a_field_path(text):
     assert "network." not in caught.value.message
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalog):
     async with app.run_test(size=(80, 24)) as pilot:
         user = Walker(pilot)
@@ -69,7 +69,7 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
         assert "a VPC with space for a /26" in build_address_table(user.design, catalog).shortage
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_one_nat_gateway_reads_the_same_everywhere(app, monkeypatch):
     notify = app.notify  # a toast must not expire before a busy machine has painted it
     monkeypatch.setattr(app, "notify", lambda text, **rest: notify(text, **rest | {"timeout": 600}))
@@ -99,7 +99,7 @@ async def test_one_nat_gateway_reads_the_same_everywhere(app, monkeypatch):
         await user.press("right", then="This renames the saved design", without="deployed")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_find_opens_what_it_shows(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = Walker(pilot)
@@ -124,7 +124,7 @@ def test_the_export_of_an_unsaved_design_is_listed_as_an_export(store):
     assert [item.export_of for item in items if item.source] == ["kp"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_an_export_names_its_steps_its_design_and_its_row(
     wizard, store, tmp_path, monkeypatch
 ):

@@ -46,7 +46,7 @@ def join_lines(text):
     return " ".join(text.replace("│", " ").split())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_each_row_does_what_it_offers(prepare):
     app = AdvisorApp(prepare("."))
     async with app.run_test(size=(80, 24)) as pilot:
@@ -81,7 +81,7 @@ async def test_each_row_does_what_it_offers(prepare):
         assert "Add -v" not in summary
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_fix_with_a_condition_asks_first_and_is_then_written(prepare):
     app = AdvisorApp(prepare("."))
     async with app.run_test(size=(80, 24)) as pilot:
@@ -122,7 +122,7 @@ def test_a_replaced_node_group_is_renamed_however_the_file_was_opened(prepare, r
     assert not write_back.effects.rollout.notes
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_preview_of_an_option_has_the_new_name_of_a_node_group(prepare):
     app = AdvisorApp(prepare("cluster.yaml"))
     async with app.run_test(size=(120, 40)) as pilot:

@@ -12,7 +12,7 @@ from advisor.inputs import InputOptions
 from tests.support.exported_folders import answer_preset
 from tests.tui.test_export_page import WIDE, open_export
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 DESIGN = Path("infra", DESIGN_FILE)
 NEW_TYPE = {"nodes.pools[workers].instance_types": ["m7i.2xlarge"]}

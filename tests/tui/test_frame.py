@@ -30,8 +30,7 @@ async def check_frame(pilot) -> str:
     return text
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"size": [(80, 24)]})
+@pytest.mark.long
 @pytest.mark.parametrize("size", [(80, 24), (200, 55)])
 async def test_every_screen_has_a_button_and_a_short_list_of_keys(tmp_path, size):
     opening = prepare_wizard(api.Context.create(at=TODAY, home=tmp_path), None, InputOptions())
@@ -64,7 +63,7 @@ async def test_every_screen_has_a_button_and_a_short_list_of_keys(tmp_path, size
                 assert not re.search(r"What happens if +\d+ more", text), text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_button_runs_the_main_action_under_its_custom_key(wizard, store):
     store.save("shop", presets.load("dev"))
     app = wizard(None, keys={"start.open": "f5"})
@@ -74,7 +73,7 @@ async def test_the_button_runs_the_main_action_under_its_custom_key(wizard, stor
         assert "shop  saved" in await wait_for_screen(pilot, lambda text: "shop  saved" in text)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_many_warnings_share_one_toast(opening):
     context = opening()
     warnings = tuple(f"Not read: module.m{number}." for number in range(9))

@@ -35,7 +35,7 @@ def delivered(monkeypatch: pytest.MonkeyPatch) -> dict[str, bytes]:
     return files
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("preset", "name"), [("ha-kops", "ha-kops-kops.zip"), ("spot-saver", "spot-saver-eksctl.zip")]
 )
@@ -60,7 +60,7 @@ async def test_exports_are_downloaded(
     assert {"README.md", "change.sh"} <= set(ZipFile(BytesIO(delivered[name])).namelist())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_patch_comes_with_its_script(delivered, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("advisor.formats.steps.summary.MAX_PASTED_COMMANDS", 1)

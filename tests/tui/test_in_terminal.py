@@ -16,7 +16,7 @@ pytestmark = [
 WIZARD = (sys.executable, "-m", "advisor")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None:
     with terminal.terminal(WIZARD, tmp_path, 80, 24) as shown:
         shown.shows("What do you need?")
@@ -44,7 +44,7 @@ def test_an_invalid_option_ends_the_first_screen_with_its_message(
     assert "none-such" in screen
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_answer_is_offered_again_after_a_kill(private_home: Path, tmp_path: Path) -> None:
     with terminal.terminal((*WIZARD, "dev"), tmp_path) as shown:
         shown.shows("Architecture")

@@ -51,7 +51,7 @@ def test_a_letter_or_digit_means_the_same_on_every_screen() -> None:
         assert name.partition(".")[2] in endings.split(), f"{key} means {meaning}, not {name}"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_key_of_a_removed_view_opens_its_successor(wizard) -> None:
     app = wizard(keys={"view": {"findings": "ctrl+f"}, "view.bill": "F5"})
     async with app.run_test(size=SIZE) as pilot:
@@ -151,7 +151,7 @@ NEED_A_CONTEXT = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_search_knows_every_key_of_the_design(
     wizard: Callable[..., AdvisorApp],
 ) -> None:

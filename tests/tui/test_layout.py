@@ -122,7 +122,7 @@ def test_ranges_are_separated_by_commas_or_spaces() -> None:
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(st.text(max_size=20))
 def test_any_text_is_a_number_in_range_or_refused(text: str) -> None:
     try:

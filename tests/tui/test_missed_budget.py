@@ -7,7 +7,7 @@ from tests.tui.test_new_design import User
 from tests.unit.recommend.sessions import get_context
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_each_change_is_previewed_and_enter_applies_one(wizard):
     context = get_context()
     app = wizard(None, rules=context.rules, evaluator=context.evaluate)

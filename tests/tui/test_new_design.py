@@ -123,7 +123,7 @@ def app(wizard, context, searches, monkeypatch, tmp_path):
     return wizard(None, **context)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("row", "target", "command"),
     [
@@ -170,7 +170,7 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
     assert PLACEHOLDER.findall(written) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_closest_design_opens_with_the_budget_that_it_misses(app):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
@@ -187,7 +187,7 @@ async def test_the_closest_design_opens_with_the_budget_that_it_misses(app):
     assert not design.control_plane.endpoint.public
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_invalid_answers_are_explained_and_never_searched(app, monkeypatch):
     searched = []
     monkeypatch.setattr(recommendations, "_TYPING_PAUSE_SECONDS", 0.001)
@@ -219,7 +219,7 @@ async def test_invalid_answers_are_explained_and_never_searched(app, monkeypatch
     }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeypatch, may_finish):
     suggest = recommendations.suggest_designs
 
@@ -238,7 +238,7 @@ async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeyp
         assert app.work.design.workload.pods == 60
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_recommendation_opens_before_its_alternatives_which_then_stop(
     app, monkeypatch, may_finish
 ):
@@ -267,7 +267,7 @@ async def test_the_recommendation_opens_before_its_alternatives_which_then_stop(
     assert derived == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_mended_allowlist_reaches_the_design_that_a_click_opens(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = User(pilot)
@@ -289,7 +289,7 @@ async def test_a_mended_allowlist_reaches_the_design_that_a_click_opens(app):
         assert app.work.design.control_plane.endpoint.public_cidrs == ("8.8.4.0/24", "9.9.9.9/32")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_settings_for_an_az_outage_and_the_control_plane_reach_the_search(
     app, monkeypatch
 ):
@@ -308,7 +308,7 @@ async def test_the_settings_for_an_az_outage_and_the_control_plane_reach_the_sea
         await user.press("right", then="✖ peak, True.")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_export_target_and_the_optional_needs_reach_the_search(
     wizard, context, monkeypatch
 ):
@@ -328,7 +328,7 @@ async def test_the_export_target_and_the_optional_needs_reach_the_search(
         await user.press("down space right space", then="eksctl, True, 1.0. jobs pci")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_framework_shows_its_private_api_and_keeps_the_answer(wizard, context, monkeypatch):
     def suggest(answers, _, **__):
         raise new_design.AdvisorError(f"Answer: {answers.needs['network']}.")
@@ -346,7 +346,7 @@ async def test_a_framework_shows_its_private_api_and_keeps_the_answer(wizard, co
         assert "○ Public  ● Private API" in await wait_until_idle(pilot)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_open_needs_stand_below_the_designs_and_in_the_details(app, tmp_path):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
@@ -359,7 +359,7 @@ async def test_open_needs_stand_below_the_designs_and_in_the_details(app, tmp_pa
         await user.press("question_mark", then="RuntimeClass gvisor")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_kustomized_folder_shows_the_command_that_renders_it(app, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     write_files(tmp_path, {"apps/prod/kustomization.yaml": {"resources": ["../base"]}})
@@ -373,7 +373,7 @@ async def test_kustomized_folder_shows_the_command_that_renders_it(app, tmp_path
         assert "kubectl kustomize ./apps/prod > rendered.yaml" in words
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("size", [(80, 24), (120, 40)])
 async def test_no_row_of_the_form_is_cut_off(app, size):
     async with app.run_test(size=size) as pilot:
@@ -383,7 +383,7 @@ async def test_no_row_of_the_form_is_cut_off(app, size):
         assert [r.label for r in rows if r.children[-1].region.right > r.region.right] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_enter_leaves_the_settings_and_a_question_mark_is_no_name(app):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)

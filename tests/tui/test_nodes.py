@@ -141,8 +141,7 @@ def test_a_copy_of_a_node_group_with_the_longest_name_gets_a_valid_one():
     assert len(copy_node_group(design.nodes.pools[0], design).name) < 63
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"pods": [100]})
+@pytest.mark.long
 @pytest.mark.parametrize("pods", [30, 100, 600])
 def test_each_type_that_looks_cheaper_than_the_recommended_one_has_a_reason(build_screen, pods):
     for proposal in api.propose(pods=pods).proposals.fitting:
@@ -176,7 +175,7 @@ async def submit_form(pilot, **texts):
     return await wait_until_idle(pilot)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_enter_on_arrival_continues_and_changes_nothing(wizard):
     app = wizard("spot-saver")
     async with app.run_test(size=SMALL) as pilot:
@@ -186,7 +185,7 @@ async def test_enter_on_arrival_continues_and_changes_nothing(wizard):
         assert app.work.is_saved
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_form_rejects_bad_values_and_applies_good_ones_as_one_edit(wizard):
     app = wizard("eks-standard")
     good = {"name": "web", "types": "m7g.xlarge", "min": "4", "max": "40", "spot": "100"}

@@ -44,7 +44,7 @@ def describe(design):
     return design.provisioner.tool, design.etcd.topology
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)
@@ -54,7 +54,7 @@ async def test_staying_with_kops_keeps_the_answer_and_the_question(app):
         assert (app.work.export_target, app.work.session.undo_label) == ("kops", "")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_dialog_offers_only_the_stack_and_says_what_it_lacks(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)
@@ -63,7 +63,7 @@ async def test_the_dialog_offers_only_the_stack_and_says_what_it_lacks(app):
         assert re.search(r" Preview: \$[\d,]+/month", text.splitlines()[0])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_after_the_switch_the_export_is_for_cloudformation_until_it_is_undone(app):
     async with app.run_test(size=(120, 40)) as pilot:
         user = await ask_for_external_etcd(pilot)
@@ -77,7 +77,7 @@ async def test_after_the_switch_the_export_is_for_cloudformation_until_it_is_und
         assert app.work.export_target == "kops"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("key", "tool"), [("k", "cloudformation"), ("s", "kops")])
 async def test_a_design_of_another_tool_is_settled_when_it_opens(app, key, tool):
     async with app.run_test(size=(120, 40)) as pilot:
@@ -93,7 +93,7 @@ async def test_a_design_of_another_tool_is_settled_when_it_opens(app, key, tool)
         assert app.work.design.provisioner.tool == app.work.export_target == tool
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("tool", "is_eks"), [("kops", False), ("cloudformation", True)])
 def test_the_control_plane_that_is_recommended_suits_the_given_tool(tool, is_eks):
     session = open_suggestion(suggest("development", 5, None, tool=Tool(tool)).designs[0])
@@ -113,7 +113,7 @@ def test_the_way_to_keep_external_etcd_is_cloudformation_and_it_works(tool, rule
     assert not api.export(api.load(switched), "cloudformation").refused
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_no_budget_replaces_the_tool_of_the_export(app):
     design = propose({"pods": 20, "environment": "development", "budget_usd": 230}).recommended
     async with app.run_test():

@@ -42,6 +42,7 @@ def small():
     return open_suggestion(recommend(SMALL))
 
 
+@pytest.mark.long
 def test_a_lower_total_names_only_the_parts_that_cost_less(private):
     alternative = private.advise(get_question("control-plane"), None).recommendation.runner_up
     assert " on GuardDuty. Only EKS with Karpenter pays for GuardDuty" in alternative
@@ -58,6 +59,7 @@ def test_the_route_asks_who_may_reach_a_private_api(private):
     assert "CP-035" not in [finding.rule for finding in private.evaluation.findings.fired]
 
 
+@pytest.mark.long
 def test_nat_advice_for_one_az_promises_nothing_about_an_az_outage(private, small):
     answer(private, "zone-count", 1)
     for session in (private, small):
@@ -66,6 +68,7 @@ def test_nat_advice_for_one_az_promises_nothing_about_an_az_outage(private, smal
         assert not get_preference("nat-in-each-zone").applies_to(facts)
 
 
+@pytest.mark.long
 def test_an_option_that_adds_a_node_shows_the_whole_change(small, catalog):
     question = build_question(get_question("ingress"), small.design, catalog, None, None)
     *_, previews = iter_previews(small, question, 0)

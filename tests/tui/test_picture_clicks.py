@@ -62,7 +62,7 @@ def read_backgrounds(app, y):
     return [style.bgcolor for row, _, style in screen_segments(app) if row == y]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_pointer_highlights_a_part_and_a_click_opens_its_question(wizard):
     app = wizard()
     async with app.run_test(size=(120, 40)) as pilot:

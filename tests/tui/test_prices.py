@@ -18,7 +18,7 @@ from tests.support.price_items import global_items, region_items
 from tests.support.price_list_server import PriceListServer, price_list_server, sign_in
 from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 Wizard = Callable[..., AdvisorApp]
 

@@ -30,7 +30,7 @@ managedNodeGroups:
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_problems_of_a_file_agree_with_their_fixes_and_questions(tmp_path):
     (tmp_path / "orders.yaml").write_text(ONE_AZ)
     context = api.Context.create(at=TODAY, home=tmp_path / "home")

@@ -116,7 +116,7 @@ async def open_problems(pilot: Pilot[Any], rule: str = "") -> str:
     return await wait_until_idle(pilot)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_enter_applies_the_previewed_fix_and_undo_takes_it_back(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=USUAL) as pilot:
@@ -133,7 +133,7 @@ async def test_enter_applies_the_previewed_fix_and_undo_takes_it_back(wizard: Wi
         assert design_of(app) == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_row_of_an_earlier_design_is_not_applied(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=USUAL) as pilot:
@@ -143,7 +143,7 @@ async def test_a_row_of_an_earlier_design_is_not_applied(wizard: Wizard) -> None
         assert not design_of(app).etcd.backup.enabled
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_fix_that_adds_an_error_gives_way_to_the_question(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -175,7 +175,7 @@ async def test_a_finding_is_waived_and_the_waiver_removed(wizard: Wizard) -> Non
         assert not design_of(app).waivers
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_waived_finding_still_stands_in_the_way_of_an_export(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False, waivers=[waived()])
     async with app.run_test(size=USUAL) as pilot:
@@ -183,7 +183,7 @@ async def test_a_waived_finding_still_stands_in_the_way_of_an_export(wizard: Wiz
         assert "✖ No backup of etcd" in await wait_until_idle(pilot)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_an_invalid_waiver_is_rejected_in_place(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=USUAL) as pilot:
@@ -208,7 +208,7 @@ async def test_an_invalid_waiver_is_rejected_in_place(wizard: Wizard) -> None:
         assert not design_of(app).waivers
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_an_expired_waiver_is_named_and_renewed_in_a_tiny_terminal(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False, waivers=[waived(until="2026-11-21")])
     async with app.run_test(size=USUAL) as pilot:
@@ -221,7 +221,7 @@ async def test_an_expired_waiver_is_named_and_renewed_in_a_tiny_terminal(wizard:
         assert [(w.who, w.until) for w in design_of(app).waivers] == [("Grace", UNTIL)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_waiver_without_a_finding_can_go(wizard: Wizard) -> None:
     app = wizard(workload__dns_qps_per_node=10, waivers=[waived("CP-001")])
     async with app.run_test(size=USUAL) as pilot:
@@ -235,7 +235,7 @@ async def test_a_waiver_without_a_finding_can_go(wizard: Wizard) -> None:
         assert not design_of(app).waivers
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_unevaluated_rules_are_one_row_until_the_search_opens_one(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -252,7 +252,7 @@ async def test_unevaluated_rules_are_one_row_until_the_search_opens_one(wizard: 
         assert isinstance(app.screen, DesignScreen), "there is no finding to waive"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_broken_rule_can_be_neither_fixed_nor_waived(
     wizard: Wizard, catalog: Catalog, tmp_path: Path
 ) -> None:
@@ -273,7 +273,7 @@ async def test_a_broken_rule_can_be_neither_fixed_nor_waived(
         assert not design_of(app).waivers
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_first_click_previews_and_the_second_fixes(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=SMALL) as pilot:
@@ -286,7 +286,7 @@ async def test_the_first_click_previews_and_the_second_fixes(wizard: Wizard) -> 
         assert design_of(app).etcd.backup.enabled
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_an_az_fails_and_escape_restores_it_before_it_leaves(wizard: Wizard) -> None:
     async with wizard().run_test(size=USUAL) as pilot:
         await open_problems(pilot)
@@ -298,7 +298,7 @@ async def test_an_az_fails_and_escape_restores_it_before_it_leaves(wizard: Wizar
         assert "Problems, worst first" in text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_question_returns_to_the_list_and_home_moves_the_cursor(wizard: Wizard) -> None:
     app = wizard(etcd__backup__enabled=False)
     async with app.run_test(size=USUAL) as pilot:
@@ -339,7 +339,7 @@ async def test_a_fix_that_the_file_does_not_confirm_says_so(tmp_path, monkeypatc
     assert bool(checked.diff) or not is_written
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_cursor_goes_to_an_error_that_an_edit_causes(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=SMALL) as pilot:
@@ -350,7 +350,7 @@ async def test_the_cursor_goes_to_an_error_that_an_edit_causes(wizard: Wizard) -
         assert "╭✖1a╮" in await wait_until_idle(pilot), "a failed AZ brings the picture back"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("lines", "asks"), [(8, False), (9, True)])
 async def test_a_warning_that_does_not_fit_is_confirmed(wizard, monkeypatch, lines, asks) -> None:
     checked = CheckedFix(notes=("Nodes are replaced.",) * lines)

@@ -10,7 +10,7 @@ from tests.contract.test_estimate_matches_export import find_differences
 from tools.wizard_screen import wait_for_screen
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_cheapest_proposal_in_zurich(
     wizard, opening, store, tmp_path, monkeypatch, capsys
 ):

@@ -96,7 +96,7 @@ def iter_events(seed: int, number: int) -> Iterator[str | Offset | Size]:
         )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_random_keys_cause_no_error_no_lost_edit_and_no_network_call(
     calls, tmp_path, monkeypatch, seed, preset, size, number
 ):
@@ -125,7 +125,7 @@ async def test_random_keys_cause_no_error_no_lost_edit_and_no_network_call(
     assert not calls, typed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("has_designs", [False, True], ids=["questions", "start screen"])
 async def test_random_keys_before_the_engine_cause_no_error(
     calls, tmp_path, monkeypatch, has_designs
@@ -154,8 +154,7 @@ async def test_random_keys_before_the_engine_cause_no_error(
     assert not calls, typed
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"seed": range(2)})
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(len(SIZES)))
 async def test_random_start_screen_actions_lose_no_design(calls, wizard, store, request, seed):
     texts, dice = _save_marked_designs(store), random.Random(seed)

@@ -25,7 +25,7 @@ def reopen(wizard, store):
     return lambda: wizard(source=open_design("shop", store))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_enter_alone_walks_a_saved_design_to_export_and_the_panes_stay(reopen):
     app, asked, regions = reopen(), [], set()
     async with app.run_test(size=WIDE) as pilot:
@@ -42,7 +42,7 @@ async def test_enter_alone_walks_a_saved_design_to_export_and_the_panes_stay(reo
     assert len(regions) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_enter_continues_after_a_text_that_ends_its_step(wizard):
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:
@@ -55,7 +55,7 @@ async def test_enter_continues_after_a_text_that_ends_its_step(wizard):
         assert app.screen.look.step == "nodes"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_gpu_group_leaves_the_others_alone_and_is_open_the_next_day(reopen):
     app = reopen()
     async with app.run_test(size=WIDE) as pilot:
@@ -77,7 +77,7 @@ async def test_a_gpu_group_leaves_the_others_alone_and_is_open_the_next_day(reop
         assert (get_question_key(app), app.screen.look.sight.pool) == ("pools", "gpu")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_failed_prefetch_is_dropped(wizard, monkeypatch):
     iter_previews, failed = previews.iter_previews, []
 
@@ -104,7 +104,7 @@ def test_a_stored_position_follows_its_question_to_another_step():
     assert look.step == "network"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_advanced_questions_join_the_list(wizard):
     async with wizard().run_test(size=WIDE) as pilot:
         route = await wait_until_idle(pilot)

@@ -77,6 +77,7 @@ def start(wizard, context, searches, store):
     return run
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("answers", "tool", "limit"),
     [
@@ -119,6 +120,7 @@ async def test_route(start, screens, answers, tool, limit):
     assert "\n".join(pages) == screens
 
 
+@pytest.mark.long
 async def test_a_cluster_with_grpc_fits_into_a_given_24(start):
     async with start() as user:
         await user.press("enter enter", then="Address plan")
@@ -133,6 +135,7 @@ async def test_a_cluster_with_grpc_fits_into_a_given_24(start):
         assert [each.rule for each in fired if each.severity in ("error", "warning")] == []
 
 
+@pytest.mark.long
 async def test_a_vpc_id_leads_to_its_cidr_and_subnets(start):
     async with start() as user:
         await user.open("vpc")
@@ -146,6 +149,7 @@ async def test_a_vpc_id_leads_to_its_cidr_and_subnets(start):
         assert [each.rule for each in fired if each.severity == "error"] == []
 
 
+@pytest.mark.long
 async def test_an_answer_that_is_handed_back_follows_again_after_saving(start, store):
     async with start() as user:
         await user.open("nat")
@@ -168,6 +172,7 @@ async def test_an_answer_that_is_handed_back_follows_again_after_saving(start, s
         assert user.design.network.nat.mode != "per-zone"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_preset", [False, True])
 async def test_the_nodes_of_a_saved_design_follow_ten_times_the_pods(
     start, store, catalog, is_preset
@@ -191,6 +196,7 @@ async def test_the_nodes_of_a_saved_design_follow_ten_times_the_pods(
         await user.press("escape u", without=nodes)
 
 
+@pytest.mark.long
 async def test_export_edits_the_irreversible_answers_off_the_route(start):
     async with start() as user:
         await user.press("4")
@@ -218,6 +224,7 @@ def test_too_few_addresses_in_listed_subnets_lead_to_the_subnets(context):
         assert find_finding_field(finding, design) == field
 
 
+@pytest.mark.long
 async def test_the_footer_offers_a_letter_only_while_it_is_a_command(start):
     async with start() as user:
         await user.open("nat")
@@ -236,6 +243,7 @@ async def test_the_footer_offers_a_letter_only_while_it_is_a_command(start):
         assert user.design.network.nat.mode == "per-zone"
 
 
+@pytest.mark.long
 async def test_handing_back_an_answer_with_the_star_says_what_it_became(start):
     async with start() as user:
         await user.open("ip-family")
@@ -244,6 +252,7 @@ async def test_handing_back_an_answer_with_the_star_says_what_it_became(start):
         await user.press("y", then="IP family: IPv6 → IPv4")
 
 
+@pytest.mark.long
 async def test_instance_types_are_chosen_only_on_the_nodes_screen(start):
     async with start("ha-kops") as user:
         await user.press("m")
@@ -255,6 +264,7 @@ async def test_instance_types_are_chosen_only_on_the_nodes_screen(start):
         assert "r6i.2xlarge" in user.design.nodes.pools[0].instance_types
 
 
+@pytest.mark.long
 async def test_undo_and_redo_open_the_question_that_they_change(start):
     async with start("ha-kops") as user:
         await user.open("vpc-range")
@@ -274,6 +284,7 @@ async def test_undo_and_redo_open_the_question_that_they_change(start):
         assert user.app.screen.look.view != "decide"
 
 
+@pytest.mark.long
 async def test_a_preview_still_names_the_recommendation(start):
     async with start() as user:
         for _ in range(2):

@@ -7,7 +7,7 @@ from advisor.tui.widgets.row_page import PageRow, Source
 from tools.wizard_screen import wait_until_idle
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_long_text_has_a_hint_and_scrolls_before_the_preview(wizard):
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:
@@ -35,7 +35,7 @@ async def test_a_long_text_has_a_hint_and_scrolls_before_the_preview(wizard):
         assert "↓ more" not in await wait_until_idle(pilot)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_long_prose_preview_has_a_hint_until_its_end(wizard):
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:

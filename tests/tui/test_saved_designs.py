@@ -134,7 +134,7 @@ async def test_a_deletion_is_undone_at_once_or_after_a_restart(wizard, store):
     assert store.text("web") == TEXT
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_copy_with_one_nat_gateway_shows_what_the_saving_risks(wizard, store):
     store.save("another", TEXT)
     store.save("shop", f"{TEXT}\n", overwrite=True)
@@ -151,7 +151,7 @@ async def test_a_copy_with_one_nat_gateway_shows_what_the_saving_risks(wizard, s
     assert "# Load-tested" in store.text("lean")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_unsaved_changes_go_into_the_copy(wizard, store):
     app = wizard(None)
     async with app.run_test(size=(120, 40)) as pilot:

@@ -37,7 +37,7 @@ async def save_as(pilot: Pilot[WizardResult]) -> None:
     await wait_for_screen(pilot, lambda text: "Save the design" in text)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_preset_is_saved_under_its_own_name(wizard: Wizard, store: DesignStore) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -53,7 +53,7 @@ async def test_a_preset_is_saved_under_its_own_name(wizard: Wizard, store: Desig
     assert RecoveryStore(store.root).pending() == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_saved_design_is_saved_again_without_a_question(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -66,7 +66,7 @@ async def test_a_saved_design_is_saved_again_without_a_question(
     assert len(store.versions("mine")) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_name_that_cannot_be_used_is_refused_in_place(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -76,7 +76,7 @@ async def test_a_name_that_cannot_be_used_is_refused_in_place(wizard: Wizard) ->
         assert "Try my-prod." in screen_text(app)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_another_design_is_not_overwritten_unasked(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -97,7 +97,7 @@ async def test_another_design_is_not_overwritten_unasked(
     assert store.load("taken").design.name == "taken"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_concurrent_change_is_not_lost(wizard: Wizard, store: DesignStore) -> None:
     store.save("shared", presets.load("dev"))
     app = wizard(source=open_design("shared", store))
@@ -118,7 +118,7 @@ async def test_leaving_saved_work_asks_nothing(wizard: Wizard) -> None:
     assert app.return_value == WizardResult()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("key", "left", "kept"), [("d", True, False), ("c", False, True), ("escape", False, True)]
 )
@@ -139,7 +139,7 @@ async def test_leaving_unsaved_work_asks(
     assert RecoveryStore(store.root).pending() == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_saving_on_leaving(wizard: Wizard, store: DesignStore) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -150,7 +150,7 @@ async def test_saving_on_leaving(wizard: Wizard, store: DesignStore) -> None:
     assert store.names() == ["my-ha-kops"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_ctrl_c_ends_at_once_and_keeps_the_work(wizard: Wizard, store: DesignStore) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -162,7 +162,7 @@ async def test_ctrl_c_ends_at_once_and_keeps_the_work(wizard: Wizard, store: Des
     assert recovery.design().goals.environment == "staging"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_unsaved_work_is_offered_first_and_recovered(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -187,7 +187,7 @@ async def test_unsaved_work_is_offered_first_and_recovered(
     assert RecoveryStore(store.root).pending() == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_unsaved_work_says_what_it_changes(wizard: Wizard, store: DesignStore) -> None:
     store.save("mine", presets.load("dev"))
     left = RecoveryStore(store.root).begin()
@@ -198,7 +198,7 @@ async def test_unsaved_work_says_what_it_changes(wizard: Wizard, store: DesignSt
         assert "just now: Size in pods" in text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_recovered_work_can_be_discarded(wizard: Wizard, store: DesignStore) -> None:
     left = RecoveryStore(store.root).begin()
     left.write(presets.load("dev"), origin="mine")
@@ -210,7 +210,7 @@ async def test_recovered_work_can_be_discarded(wizard: Wizard, store: DesignStor
     assert RecoveryStore(store.root).pending() == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_broken_design_is_listed_with_its_problem(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -227,7 +227,7 @@ async def test_a_broken_design_is_listed_with_its_problem(
         assert isinstance(app.screen, StartScreen)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_file_is_opened_by_its_path(wizard: Wizard, tmp_path: Path) -> None:
     path = tmp_path / "x.yaml"
     path.write_text(presets.text("dev"))
@@ -243,7 +243,7 @@ async def test_a_file_is_opened_by_its_path(wizard: Wizard, tmp_path: Path) -> N
         assert isinstance(app.screen, StartScreen)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_file_of_another_tool_is_opened_by_its_path(
     wizard: Wizard, tmp_path: Path
 ) -> None:
@@ -265,7 +265,7 @@ async def test_the_file_of_another_tool_is_opened_by_its_path(
         assert app.work.design.name == "theirs"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_defect_in_a_handler_reaches_the_caller(
     wizard: Wizard, store: DesignStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -30,6 +30,7 @@ def _still(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Input, "cursor_blink", False)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
 async def test_the_main_decisions(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
     app = wizard("ha-kops")
@@ -40,6 +41,7 @@ async def test_the_main_decisions(wizard: Wizard, screens: SnapshotAssertion, si
             assert await wait_until_idle(pilot) == screens(name=question), question
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
 async def test_every_view(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
     app = wizard("2016-true-ha")
@@ -49,6 +51,7 @@ async def test_every_view(wizard: Wizard, screens: SnapshotAssertion, size: Size
             assert await wait_until_idle(pilot) == screens(name=view), view
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("size", [SMALL, USUAL], ids="{0[0]}x{0[1]}".format)
 async def test_the_start_screen(wizard: Wizard, screens: SnapshotAssertion, size: Size) -> None:
     app = wizard(None)
@@ -68,6 +71,7 @@ def _previewed(text: str) -> bool:
     return "Monthly cost" in text and re.search(r" dev +\$", text) is not None
 
 
+@pytest.mark.long
 async def test_a_terminal_that_shrinks_and_grows_again(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -88,6 +92,7 @@ async def test_a_terminal_that_shrinks_and_grows_again(wizard: Wizard) -> None:
         assert "● Not required" in await wait_until_idle(pilot)
 
 
+@pytest.mark.long
 async def test_keys_change_nothing_that_the_terminal_hides(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=USUAL) as pilot:
@@ -115,6 +120,7 @@ async def test_help_and_leaving_work_on_any_terminal(wizard: Wizard, size: Size)
         assert app.return_value is not None
 
 
+@pytest.mark.long
 async def test_a_question_that_is_asked_already_is_answered_on_any_terminal(
     wizard: Wizard,
 ) -> None:
@@ -129,6 +135,7 @@ async def test_a_question_that_is_asked_already_is_answered_on_any_terminal(
         assert app.return_value is not None
 
 
+@pytest.mark.long
 async def test_every_screen_takes_keys_again_after_it_was_too_small(wizard: Wizard) -> None:
     for preset, keys in ((None, ()), ("ha-kops", ()), ("ha-kops", ("c", "tab", "enter"))):
         app = wizard(preset)

@@ -63,7 +63,7 @@ def list_problems(session, opened=None):
     return problems
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "needs",
     [(), ("production", 10), ("production", 100, 1200), ("staging", 60), ("development", 20)],
@@ -104,8 +104,7 @@ def test_half_a_dollar_is_rounded_alike_everywhere():
     assert format_dollars(total) == format_whole_dollars(total) == f"${round(total):,}"
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"needs": [(), ("development", 20)]})
+@pytest.mark.long
 @pytest.mark.parametrize("needs", [(), ("production", 10), ("development", 20)])
 def test_problems_does_not_contradict_an_untouched_design(needs):
     for suggestion in suggest(*needs)[0].designs:
@@ -124,7 +123,7 @@ def test_problems_does_not_contradict_an_untouched_design(needs):
             assert not re.search(r"`|design:|control_plane\.", text)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_external_etcd_has_the_cheapest_equivalent_instances():
     session = open_suggestion(suggest()[0].designs[0])
     answer(session, "etcd-topology", "dedicated")
@@ -132,7 +131,7 @@ def test_external_etcd_has_the_cheapest_equivalent_instances():
     assert "CP-012" not in {problem.id for problem in list_problems(session)}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_answer_is_not_offered_back_as_a_saving():
     suggestions, named = suggest("development")
     session = open_suggestion(suggestions.designs[0])
@@ -180,7 +179,7 @@ def test_rule_text_names_fields_by_their_titles(text, shown):
     assert render_rule_text(text).plain == shown
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("pods", "cidr", "notice"),
     [
@@ -197,7 +196,7 @@ def test_the_first_screen_says_how_the_design_fits_the_cidr(pods, cidr, notice):
     assert re.fullmatch(notice, describe_address_fit(suggestions))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("pods", "has_karpenter"), [(100, False), (200, True)])
 def test_the_reason_for_karpenter_names_the_whole_difference_in_the_list(pods, has_karpenter):
     answers = build_answers(
@@ -212,7 +211,7 @@ def test_the_reason_for_karpenter_names_the_whole_difference_in_the_list(pods, h
         assert int(found[1]) == round(karpenter.total) - round(groups.total)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cidr_for_the_pods_leaves_the_nodes_as_they_are():
     needs = (Environment.PRODUCTION, 400, None, "eu-central-1", NetworkAccess.PUBLIC)
     large, small = (
@@ -238,7 +237,7 @@ def test_a_control_plane_that_only_looks_cheaper_says_why(name, looks_cheaper):
     assert bool(re.search(reason, alternative)) is looks_cheaper
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_lean_design_is_the_last_row_and_says_what_it_gives_up():
     suggestions, designs = suggest(pods=20)
     lean = designs["Lean production"]
@@ -252,7 +251,7 @@ def test_the_lean_design_is_the_last_row_and_says_what_it_gives_up():
     assert session.design.network == lean.evaluation.design.network
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_tool_is_said_to_need_the_external_etcd_that_kops_displaced():
     session = open_suggestion(suggest("production", 10)[1]["Self-managed with kops"])
     session.answer(get_question("etcd-topology"), "dedicated")

@@ -11,7 +11,7 @@ async def wait_for_text(pilot, text):
     assert text in await wait_for_screen(pilot, lambda screen: text in screen)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_sibling_is_saved_with_its_own_answers_and_opened(wizard, store):
     app = wizard("eks-standard")
     async with app.run_test(size=(80, 24)) as pilot:
@@ -29,7 +29,7 @@ async def test_a_sibling_is_saved_with_its_own_answers_and_opened(wizard, store)
         assert app.work.design.account.id == "444455556666"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_duplicate_dialog_offers_staging(wizard, store):
     async with wizard("eks-standard").run_test(size=(80, 24)) as pilot:
         await wait_until_idle(pilot)

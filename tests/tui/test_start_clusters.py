@@ -26,7 +26,7 @@ def prepare(tmp_path, monkeypatch):
     return prepare_wizard(api.Context.create(home=tmp_path / "home"), None, InputOptions())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_an_environment_is_listed_and_opens_with_its_values(tmp_path, monkeypatch):
     app = AdvisorApp(prepare(tmp_path, monkeypatch))
     async with app.run_test(size=(120, 40)) as pilot:
@@ -55,7 +55,7 @@ def test_a_browser_session_searches_nothing(tmp_path, monkeypatch):
     assert prepare(tmp_path, monkeypatch).find_clusters is None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_five_clusters_are_listed_by_name_and_fixtures_are_folded(tmp_path, monkeypatch):
     files = {f"{9 - n}.yaml": f"team-{n}" for n in range(7)} | {"tests/a.yaml": "a-fixture"}
     (tmp_path / "top/tests").mkdir(parents=True)
@@ -99,7 +99,7 @@ def test_an_export_nearby_is_seen_before_the_first_paint(tmp_path, monkeypatch, 
     assert not is_near_exported_folder()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_an_export_says_that_its_design_file_was_read(tmp_path, monkeypatch):
     (tmp_path / "top").mkdir()
     monkeypatch.chdir(tmp_path / "top")

@@ -71,7 +71,7 @@ def answer_pods(wizard, monkeypatch):
     return run
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_tab_keys_work_after_an_answer_and_after_a_return(answer_pods):
     async with answer_pods() as user:
         before, screen = user.design, await wait_until_idle(user.pilot)
@@ -83,7 +83,7 @@ async def test_tab_keys_work_after_an_answer_and_after_a_return(answer_pods):
         assert (user.app.screen.look.view, user.design) == ("bill", before)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("keys", "vcpus"),
     [
@@ -103,7 +103,7 @@ async def test_a_value_can_be_typed_after_an_answer(answer_pods, keys, vcpus):
         assert (user.app.screen.look.view, user.pane.current.key) == ("decide", "memory-requests")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("title", "text", "following"),
     [("Size in pods", "600", "cpu-requests"), ("Tags", "team=shop", "permissions-boundary")],
@@ -122,7 +122,7 @@ async def test_a_tab_key_works_after_a_question_that_find_opened(wizard, title, 
         assert (user.app.screen.look.view, user.design) == ("export", answered)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_left_leads_to_the_answers_until_the_user_edits(answer_pods):
     async with answer_pods() as user:
         await user.press("left")
@@ -132,7 +132,7 @@ async def test_left_leads_to_the_answers_until_the_user_edits(answer_pods):
         assert user.design.workload.cpu_requests_vcpus == 148
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_enter_keeps_the_answer_and_goes_on(answer_pods):
     async with answer_pods() as user:
         before = user.design

@@ -69,7 +69,7 @@ async def drawn(app: AdvisorApp, keys: tuple[str, ...]) -> list[tuple[int, str, 
         return [each for each in screen_segments(app) if re.search(r"\w", each[1])]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("state", STATES)
 async def test_text_stands_out(wizard: Callable[..., AdvisorApp], state: str) -> None:
     preset, keys = STATES[state]
@@ -141,7 +141,7 @@ def lines_of_the_cursor(found: list[tuple[int, str, Style]]) -> Iterator[str]:
     return (text for _, text, style in found if style.reverse)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("theme", [None, LIGHT.name, "ansi-light"])
 async def test_sixteen_colours_are_set_both_or_neither(
     wizard: Callable[..., AdvisorApp], monkeypatch: pytest.MonkeyPatch, theme: str | None
@@ -155,7 +155,7 @@ async def test_sixteen_colours_are_set_both_or_neither(
     assert any("An AZ outage stops" in text for text in lines_of_the_cursor(found))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_without_colours_signs_and_reversed_lines_remain(
     wizard: Callable[..., AdvisorApp], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -216,7 +216,7 @@ def test_the_first_theme(wizard, store, monkeypatch, remembered, setting, enviro
         ("unwritable", "it is a folder."),
     ],
 )
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_chosen_theme_is_remembered_or_the_user_is_told(wizard, store, case, notice):
     options = {
         "configured": {"theme": DARK.name},

@@ -35,6 +35,7 @@ Wizard = Callable[..., AdvisorApp]
 WIDE = (120, 40)
 
 
+@pytest.mark.long
 async def test_a_finding_leads_to_its_question(wizard: Wizard) -> None:
     app = wizard("2016-single-master")
     async with app.run_test(size=WIDE) as pilot:
@@ -55,6 +56,7 @@ async def test_a_finding_leads_to_its_question(wizard: Wizard) -> None:
         assert isinstance(app.focused, QuestionPane)
 
 
+@pytest.mark.long
 async def test_a_finding_on_pools_opens_the_question_of_a_pool(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -68,6 +70,7 @@ async def test_a_finding_on_pools_opens_the_question_of_a_pool(wizard: Wizard) -
         assert current.key == "pool-min@workers"
 
 
+@pytest.mark.long
 async def test_anything_is_found_by_a_word_of_it(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -86,6 +89,7 @@ async def test_anything_is_found_by_a_word_of_it(wizard: Wizard) -> None:
         assert question.key == "nat"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("query", ["gpu", "add node"])
 async def test_the_search_lists_actions_and_questions_first(wizard: Wizard, catalog, query) -> None:
     app = wizard("eks-standard", rules=RuleBook.bundled(catalog))
@@ -96,6 +100,7 @@ async def test_the_search_lists_actions_and_questions_first(wizard: Wizard, cata
         assert "Add a node group" in text.partition(" passed ")[0]
 
 
+@pytest.mark.long
 async def test_the_scenario_table_leads_with_scenarios(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -111,6 +116,7 @@ async def test_the_scenario_table_leads_with_scenarios(wizard: Wizard) -> None:
         assert "Evidence: assumed" in text
 
 
+@pytest.mark.long
 async def test_a_file_of_another_tool_opens_on_its_findings_with_the_change_of_that_file(
     opening: Callable[..., WizardContext], catalog: Catalog, store: DesignStore
 ) -> None:
@@ -142,6 +148,7 @@ async def test_a_file_of_another_tool_opens_on_its_findings_with_the_change_of_t
         assert load_original_file(left.design(), None, store.folder).text is not None
 
 
+@pytest.mark.long
 async def test_an_export_into_no_folder_says_so_in_place(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -153,6 +160,7 @@ async def test_an_export_into_no_folder_says_so_in_place(wizard: Wizard) -> None
         assert "Folder /no does not exist." in screen_text(app)
 
 
+@pytest.mark.long
 async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -168,6 +176,7 @@ async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> N
         assert isinstance(app.screen, DesignScreen)
 
 
+@pytest.mark.long
 async def test_enter_alone_compares_with_the_design_below_the_cursor(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -188,6 +197,7 @@ async def test_space_marks_a_design_and_is_no_letter_of_the_filter(wizard: Wizar
         assert "Type to filter" in text
 
 
+@pytest.mark.long
 async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
     opening: Callable[..., WizardContext], catalog: Catalog
 ) -> None:
@@ -210,6 +220,7 @@ async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
         assert isinstance(app.screen, DesignScreen)
 
 
+@pytest.mark.long
 async def test_the_design_in_work_is_not_offered_as_its_own_match(
     wizard: Wizard, store: DesignStore
 ) -> None:
@@ -224,6 +235,7 @@ async def test_the_design_in_work_is_not_offered_as_its_own_match(
         )
 
 
+@pytest.mark.long
 async def test_a_saved_design_is_offered_for_comparison_once_it_has_changed(
     opening: Callable[..., WizardContext], store: DesignStore
 ) -> None:
@@ -248,6 +260,7 @@ async def test_what_was_read_from_another_tool_is_called_so(
         assert "preset" not in title
 
 
+@pytest.mark.long
 async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -263,6 +276,7 @@ async def test_a_comparison_leads_back_to_a_question(wizard: Wizard) -> None:
         assert isinstance(app.focused, QuestionPane)
 
 
+@pytest.mark.long
 async def test_help_explains_the_question_and_lists_the_keys(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
@@ -276,6 +290,7 @@ async def test_help_explains_the_question_and_lists_the_keys(wizard: Wizard) -> 
         assert isinstance(app.screen, DesignScreen)
 
 
+@pytest.mark.long
 async def test_machines_bought_in_several_ways_read_as_one_answer(
     opening: Callable[..., WizardContext],
 ) -> None:
@@ -293,6 +308,7 @@ async def test_machines_bought_in_several_ways_read_as_one_answer(
         assert app.work
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("tab", ["Problems", "Cost", "Export"])
 async def test_a_view_that_is_first_opened_by_its_tab_takes_the_keys(wizard: Wizard, tab) -> None:
     app = wizard()

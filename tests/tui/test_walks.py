@@ -200,6 +200,7 @@ async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_pat
         assert expected in written
 
 
+@pytest.mark.long
 async def test_one_key_shows_the_rest_of_the_questions(start):
     async with start("ha-kops") as user:
         await user.press("left end", then="Advanced questions")
@@ -207,6 +208,7 @@ async def test_one_key_shows_the_rest_of_the_questions(start):
         await user.press("m", then="Advanced questions")
 
 
+@pytest.mark.long
 async def test_search_and_enter_lead_to_each_findings_own_field(start):
     changes = {"network.vpc_id": VPC, "provisioner.state_store": "s3://acme-state"}
     async with start("ha-kops", changes) as user:
@@ -216,6 +218,7 @@ async def test_search_and_enter_lead_to_each_findings_own_field(start):
         await user.press("enter", then="bucket that publishes")
 
 
+@pytest.mark.long
 def test_no_rule_leads_to_an_unrelated_question(rules):
     dependent = {}
     for preset in ("ha-kops", "eks-standard"):
@@ -248,6 +251,7 @@ def editor(monkeypatch, tmp_path):
     return install
 
 
+@pytest.mark.long
 async def test_a_file_only_field_offers_the_editor(start, editor):
     editor("mesh: {version: '1.28'}")
     async with start("ha-kops") as user:
@@ -259,6 +263,7 @@ async def test_a_file_only_field_offers_the_editor(start, editor):
         assert user.design == presets.load("ha-kops")
 
 
+@pytest.mark.long
 async def test_an_invalid_edit_changes_nothing(start, editor):
     editor("mesh: {verison: '1.28'}")
     async with start("ha-kops") as user:
@@ -267,6 +272,7 @@ async def test_an_invalid_edit_changes_nothing(start, editor):
         assert user.design == presets.load("ha-kops")
 
 
+@pytest.mark.long
 async def test_a_read_only_session_starts_no_editor(start, editor):
     editor("mesh: {version: '1.28'}")
     async with start("ha-kops", read_only=True) as user:

@@ -48,7 +48,7 @@ def list_numbers(lines):
     return {number for line in lines for number in NUMBERS.findall(line.plain)}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(COUNTS, COUNTS, st.integers(1, 6), st.integers(0, 10**7), st.integers(8, 130))
 @example(count=12, before=12, zones=3, usd=4035, width=37)
 @example(count=2, before=2, zones=6, usd=4035, width=14)

@@ -27,7 +27,7 @@ def open_cluster(wizard, reference):
     return wizard(None, source=cluster.as_source(), evaluator=cluster.context.evaluate)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("reference", "name", "text"), FILES, ids=["eksctl", "terraform"])
 async def test_a_change_is_applied_to_the_file_as_it_is_now(wizard, reference, name, text):
     Path(name).write_text(text)
@@ -48,7 +48,7 @@ async def test_a_change_is_applied_to_the_file_as_it_is_now(wizard, reference, n
     assert len(list(Path("infra").iterdir())) == (reference == "infra")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_design_without_a_location_asks_for_its_files(wizard):
     Path("shop.yaml").write_text(EKSCTL + "# ours\n")
     Path("old.yaml").write_text(EKSCTL)
@@ -70,7 +70,7 @@ async def test_a_design_without_a_location_asks_for_its_files(wizard):
     assert Path("shop.yaml").read_text() == expected + "# ours\n"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_full_export_never_replaces_the_source_file(wizard):
     Path("shop.yaml").write_text(EKSCTL)
     app = open_cluster(wizard, "shop.yaml")
@@ -88,7 +88,7 @@ async def test_a_full_export_never_replaces_the_source_file(wizard):
     assert Path("shop.yaml").read_text() == EKSCTL + "# ours\n"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_another_path_is_edited_or_questioned_by_its_content(wizard):
     Path("shop.yaml").write_text(EKSCTL)
     Path("copy.yaml").write_text(EKSCTL + "# ours\n")

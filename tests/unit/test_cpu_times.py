@@ -17,7 +17,7 @@ def test_it():
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("workers", ["0", "1"])
 def test_a_file_is_charged_for_its_subprocesses(tmp_path, workers):
     (tmp_path / "pytest.ini").write_text("[pytest]\n")

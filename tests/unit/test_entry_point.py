@@ -118,7 +118,7 @@ def test_full_disk_is_named() -> None:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("closed", ["<&-", ">&-", "2>&-", "<&- >&- 2>&-"])
 def test_a_stream_that_the_caller_closed_is_an_empty_one(closed: str) -> None:
     program = f"{sys.executable} -m advisor"

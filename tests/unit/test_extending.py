@@ -136,7 +136,7 @@ def _insert(file: Path, text: str, instead: str) -> None:
     file.write_text(old.replace(instead, text), encoding="utf-8")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_decision_and_its_rule_take_three_files(tree: Path) -> None:
     field = "    backup_tool: bool = False\n"
     _insert(tree / "advisor/model/design.py", f"{field}    pager: bool = False\n", field)
@@ -153,7 +153,7 @@ def test_a_decision_and_its_rule_take_three_files(tree: Path) -> None:
     assert "kind: Cluster" in _run(tree, "export", "kops", "ha-kops")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_need_of_the_recipe_takes_two_files_and_reaches_every_front_end(tree: Path) -> None:
     guide = (ROOT / "CONTRIBUTING.md").read_text(encoding="utf-8")
     (recipe,) = re.findall(r"```python\n(Need\(.*?)\n```", guide, re.DOTALL)
@@ -182,7 +182,7 @@ def test_the_need_of_the_recipe_takes_two_files_and_reaches_every_front_end(tree
     assert "GOAL-009" in _run(tree, "check", "mine.yaml")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_stage_or_budget_undoes_what_a_need_implies(tree: Path) -> None:
     implied = '{"network.nat.mode": "per-zone", "network.cni": "cilium"}'
     declared = '        path="goals.allow_graviton",\n'
@@ -204,7 +204,7 @@ def _keeps_audit_logs(design: str) -> bool:
     return "flow_logs: true" in design and "log_retention_days: 365" in design
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_small_exporter_is_one_file_of_a_package(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

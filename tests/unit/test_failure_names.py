@@ -14,7 +14,7 @@ def test_right(): pass
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("workers", ["0", "1"])
 def test_each_failure_is_named_once_before_the_last_test_ends(tmp_path, workers):
     (tmp_path / "pytest.ini").write_text("[pytest]\n")

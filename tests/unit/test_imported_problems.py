@@ -104,7 +104,7 @@ def test_an_outage_is_recommended_only_where_it_is_accepted(load, environment, r
     assert ("Set the environment" in advice.note) == (environment is None)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_more_kops_zones_are_written_whole_and_decide_no_encryption(load):
     cluster = load(KOPS)
     design = cluster.design.model_copy(

@@ -21,7 +21,7 @@ def read_row(table, label):
     return next(dict(zip(heading, row, strict=True)) for row in rows if label in row[0])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", GUIDES)
 def test_the_tables_are_current(name):
     assert update_tables(GUIDES[name]) == GUIDES[name], "A table is outdated. Run: make docs"

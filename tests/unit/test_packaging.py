@@ -40,7 +40,7 @@ def test_the_hints_name_the_requirements_of_the_extras():
         assert PROJECT["optional-dependencies"][extra] == [requirement]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_nothing_installs_the_unpublished_name():
     by_name = re.compile(r"""(?:(?:pipx?|tool) install|uvx|pipx run)(?: -\S+)* ['"]?k8s-advisor""")
     files = [*ROOT.glob("advisor/**/*.py"), *ROOT.glob("docs/*.md"), ROOT / "README.md"]

@@ -56,7 +56,7 @@ def test_an_entry_that_the_query_names_comes_first():
     assert SearchIndex(entries).search("masters") == ["name", "title"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_wizard_finds_a_question_by_each_synonym(context):
     evaluation = context.evaluate(api.load("ha-kops", context=context).design)
     index = build_search_index(evaluation, context.catalog, context.rules, [])

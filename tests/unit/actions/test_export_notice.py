@@ -276,7 +276,7 @@ def test_keeping_the_nodes_is_offered_only_if_no_answer_replaces_them():
         assert offer_keeping_nodes(update, start) is None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_deriving_again_is_offered_for_a_saving_or_an_error():
     def offer(design):
         found = offer_deriving_again(design, start)
@@ -297,7 +297,7 @@ def test_deriving_again_is_offered_for_a_saving_or_an_error():
     assert "replaces nodes" not in counts
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_nothing_is_offered_if_no_derivation_can_run_the_workload():
     huge = SHAPE | {"cpu_millicores": 900_000}
     design = paths.replace(convert_to_folder_design(derive(100)), {"workload.shapes": [huge]})

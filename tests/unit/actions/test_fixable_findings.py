@@ -63,7 +63,7 @@ def test_a_design_that_is_not_deployed_is_marked_too(context, tmp_path):
     assert list_rules(saved.path, context)[0] == {"NET-021"}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_saved_import_is_a_running_cluster_too(context, tmp_path):
     file = tmp_path / "shop.yaml"
     for name, text in {"plain": AL2_CONFIG, "disks": LOCAL_DISKS}.items():
@@ -88,13 +88,14 @@ def compare_mark_with_fix(reference, context):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize("source", list(list_manifests()), ids=lambda source: source.name)
 def test_the_marked_findings_are_those_that_are_fixed(context, tmp_path, source):
     marked, fixed = compare_mark_with_fix(source.write(tmp_path / "files"), context)
     assert marked == fixed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "name",
     ["CP-001-capa", "CP-001-cloudformation", "ETCD-007-capa", "ETCD-007-cloudformation",
@@ -107,7 +108,7 @@ def test_a_fix_that_the_file_may_not_take_is_not_promised(context, tmp_path, nam
     assert marked <= fixed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("number", range(0, 40, 8))
 def test_the_first_of_many_fixes_are_marked(context, tmp_path, number):
     saved = DesignStore(tmp_path).save("mine", Design.model_validate(cases.design(number)))

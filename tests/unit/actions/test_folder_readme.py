@@ -73,6 +73,7 @@ def test_the_scripts_demand_only_the_programs_that_they_use(preset, has_charts):
         assert bool(re.search(f"check_(tools|version).* {program}", scripts)) == (use in scripts)
 
 
+@pytest.mark.long
 def test_a_first_standby_is_created_by_a_step_and_has_no_old_health_checks(tmp_path):
     dns = {"load_balancing.dns": "external-dns"}
     standby = dns | {

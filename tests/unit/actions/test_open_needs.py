@@ -67,7 +67,7 @@ def run_propose(capsys, *options):
     return capsys.readouterr().out
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_propose_shows_them_directly_below_the_recommendation_and_in_json(tmp_path, capsys):
     file = str(write_unmodeled_workload(tmp_path))
     out = " ".join(run_propose(capsys, "--load", file).split())
@@ -88,12 +88,12 @@ def test_propose_shows_them_directly_below_the_recommendation_and_in_json(tmp_pa
     assert "Not modeled: scheduler" in run_propose(capsys, "--load", file, "--budget", "1")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_totals_have_none(capsys):
     assert json.loads(run_propose(capsys, "--pods", "5", "--format", "json"))["open_needs"] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("names", "survive_zone", "causes"),
     [

@@ -89,6 +89,7 @@ def shop(request, tmp_path, monkeypatch):
     return Shop(*FILES[getattr(request, "param", "eksctl")])
 
 
+@pytest.mark.long
 @for_each_tool
 def test_an_outside_edit_survives_a_write_and_its_undo(shop):
     shop.session.apply({MAX: 9})
@@ -116,6 +117,7 @@ def test_a_change_without_a_place_stays_pending_and_changes_no_result(shop):
     )
 
 
+@pytest.mark.long
 @for_each_tool
 def test_a_conflict_names_the_field_and_survives_a_crash(shop):
     shop.session.apply({MAX: 9, "nodes.pools[web].min": 2, "nodes.pools[web].desired": 2})
@@ -131,6 +133,7 @@ def test_a_conflict_names_the_field_and_survives_a_crash(shop):
     assert (group.min, group.max) == (2, 12)
 
 
+@pytest.mark.long
 @for_each_tool
 def test_a_broken_or_deleted_file_loses_no_pending_edit(shop):
     shop.session.apply({MAX: 9})
@@ -169,6 +172,7 @@ def test_no_edit_reaches_another_cluster_in_the_same_file_unasked(shop):
     assert shop.write().max == 9
 
 
+@pytest.mark.long
 def test_a_replaced_group_takes_further_fixes_under_its_new_name(shop):
     shop.session.apply({TYPES: ["m7i.large"]})
     assert shop.opened.evaluation.design.nodes.pools[0].name == "web-2"

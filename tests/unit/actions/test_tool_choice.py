@@ -80,7 +80,7 @@ def test_cloudformation_survives_a_later_self_managed_answer(context):
     assert get_platform(session) == ("cloudformation", False)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_design_carries_the_recommended_tool_until_one_is_chosen(context):
     session = open_session(context, "ha-kops", chooses_tool_last=True)
     session.answer(get_question("environment"), "staging")
@@ -93,7 +93,7 @@ def test_the_design_carries_the_recommended_tool_until_one_is_chosen(context):
         assert session.design.provisioner.tool == assess_all(session)[1].target == tool
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("topology", "tool", "rules"),
     [

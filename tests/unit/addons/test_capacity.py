@@ -50,7 +50,7 @@ def can_run_addons(design: Design) -> bool:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_eks_cluster_without_capacity_for_its_addons_is_an_error() -> None:
     luck = random.Random(1)
     outcomes = set()

@@ -109,7 +109,7 @@ def test_every_file_has_a_source_and_only_known_keys_and_dependencies() -> None:
         assert set(template.get("depends_on", ())) <= set(templates), name
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_random_designs_install_every_chart() -> None:
     installed = {addon.name for _, addon in iter_addons() if addon.chart}
     assert installed == {name for name, each in load_entries().templates.items() if "chart" in each}
@@ -210,7 +210,7 @@ def test_a_component_tied_to_a_kubernetes_minor_gets_that_image(name: str) -> No
     assert len(minors) >= 4
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_without_egress_every_service_that_an_addon_may_call_has_an_endpoint_or_is_off() -> None:
     checked = set()
     for (design, _, _), addon in iter_addons():
@@ -280,7 +280,7 @@ def test_an_ingress_option_is_delivered_with_a_route_and_an_address_or_is_a_manu
     assert {distribution for _, distribution in delivered} == set(Distribution)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_footprint_agrees_with_the_installation() -> None:
     for design, _, _ in list_cases()[:40]:
         installation = resolve(design, bundled(), infer_target(design))

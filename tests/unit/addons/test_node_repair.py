@@ -102,7 +102,7 @@ spec:
 """
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_import_knows_the_settings_only_from_the_helm_values(tmp_path):
     template = export("cloudformation", answer_preset("spot-saver"), CATALOG).text
     (tmp_path / "cluster.yaml").write_text(template)

@@ -13,7 +13,7 @@ CATALOG = bundled()
 CURRENT_PRESETS = ("ha-kops", "eks-standard", "eks-auto", "eks-private", "spot-saver", "dev")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("preset", CURRENT_PRESETS)
 def test_a_preset_is_fully_priced_with_source_links_in_every_region(preset):
     for region in CATALOG.region_names():

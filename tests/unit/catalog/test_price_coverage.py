@@ -55,7 +55,7 @@ def test_a_preset_moves_with_its_zones(region: str) -> None:
         assert all(zone.startswith(region) for zone in design.placement.zones)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_regions_with_complete_prices_stay_complete() -> None:
     for region in ("eu-central-1", "eu-west-1", "us-east-1", "us-west-2", "ap-northeast-1"):
         assert reach(region).fully_priced_count == len(presets.names()), region

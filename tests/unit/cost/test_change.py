@@ -134,7 +134,7 @@ def checked(change: CostDiff) -> None:
     assert sum((item.usd for item in change.changed), Decimal(0)) == change.usd
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(designs(), designs())
 def test_what_changes_adds_up_to_the_difference_of_the_totals(a: Design, b: Design) -> None:
     before, after = bill_of(a), bill_of(b)
@@ -148,7 +148,7 @@ def test_what_changes_adds_up_to_the_difference_of_the_totals(a: Design, b: Desi
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(designs())
 def test_nothing_changes_between_a_bill_and_itself(design: Design) -> None:
     change = compare_cost_estimates(bill_of(design), bill_of(design))

@@ -51,6 +51,7 @@ def test_all_sums_are_the_sum_of_the_shown_lines(design: Design) -> None:
     assert sum(found.by_category().values()) == shown
 
 
+@pytest.mark.long
 @given(designs())
 def test_every_line_explains_itself(design: Design) -> None:
     for line in priced(resources_of(design)).lines:
@@ -81,6 +82,7 @@ def calculated(formula: str) -> Decimal:
     return result
 
 
+@pytest.mark.long
 @given(designs())
 def test_lines_are_those_of_the_resources(design: Design) -> None:
     resources = resources_of(design)
@@ -103,6 +105,7 @@ def test_twice_as_many_cost_twice_as_much_up_to_a_cent_a_line(design: Design) ->
             assert abs(after.amount - 2 * before.amount) <= Decimal("0.01")
 
 
+@pytest.mark.long
 @given(designs(), st.integers(0, 100_000))
 def test_more_use_never_costs_less(design: Design, more: int) -> None:
     before = resources_of(design)
@@ -117,6 +120,7 @@ def test_more_use_never_costs_less(design: Design, more: int) -> None:
     assert priced(after).total >= priced(before).total
 
 
+@pytest.mark.long
 @given(designs(), st.data())
 def test_one_thing_more_never_costs_less(design: Design, data: st.DataObject) -> None:
     items = resources_of(design).items

@@ -159,7 +159,7 @@ def test_a_design_without_work_divides_by_nothing() -> None:
     assert " per pod" not in said("ha-kops", changes)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_plain_values_of_every_preset_are_plain() -> None:
     for name in presets.names():
         data = outlook_data(ahead(name))

@@ -36,14 +36,14 @@ def assumed(preset: str, changes: dict[str, Any] | None = None) -> dict[str, Ass
 # --- assumptions -------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_what_moves_the_total_most_comes_first() -> None:
     swings = [each.swing for each in assumed("ha-kops").values()]
     assert swings == sorted(swings, reverse=True)
     assert next(iter(assumed("ha-kops"))) == "nodes.pools.desired"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "field", ["egress_gb_month", "outbound_gb_month", "log_gb_month", "east_west_gb_month"]
 )
@@ -56,7 +56,7 @@ def test_the_totals_are_those_of_the_changed_designs(field: str) -> None:
     assert found.high == judged("ha-kops", {path: high}).bill.total
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_assumption_of_the_catalog_varies_the_plan_alone() -> None:
     found = assumed("ha-kops")["traffic.etcd_gb_per_follower"]
     total = judged("ha-kops").bill.total
@@ -64,20 +64,20 @@ def test_an_assumption_of_the_catalog_varies_the_plan_alone() -> None:
     assert bundled().limit("traffic.etcd_gb_per_follower").number == 20, "and is back again"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_how_aws_charges_is_listed_and_not_varied() -> None:
     found = assumed("dev")["traffic.sides_charged_across_zones"]
     assert (found.low, found.high, found.kind) == (None, None, "recalled")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_kinds_tell_what_the_design_states_from_what_is_assumed() -> None:
     changed = assumed("2018-eks", {"workload.egress_gb_month": 7})
     assert changed["workload.egress_gb_month"].kind == "stated"
     assert changed["logs.compression"].kind == "assumed"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_texts_of_assumptions() -> None:
     evaluation = judged("ha-kops")
     found = list(assumed("ha-kops").values())

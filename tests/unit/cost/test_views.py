@@ -38,7 +38,7 @@ REFRESHED = Provenance(
 )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(designs())
 def test_every_view_holds_each_line_once(design: Design) -> None:
     resources = plan.build(design, bundled()).resources

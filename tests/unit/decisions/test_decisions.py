@@ -366,7 +366,7 @@ def test_presets_do_not_contradict_themselves(name: str) -> None:
     assert contradictions(presets.load(name)) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", presets.names())
 def test_every_offered_answer_gives_a_valid_and_consistent_design(
     name: str, catalog: Catalog
@@ -440,7 +440,7 @@ EXPECTED: Final = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["ha-kops", "eks-standard"])
 def test_no_choice_brings_on_an_error_that_it_could_have_avoided(
     name: str, catalog: Catalog
@@ -602,7 +602,7 @@ def test_values_in_words(path: str, value: object, words: str) -> None:
     assert decisions.label(path, value) == words
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_importing_the_registry_brings_no_front_end() -> None:
     code = "import sys, advisor.decisions; print(*{n.partition('.')[0] for n in sys.modules})"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)

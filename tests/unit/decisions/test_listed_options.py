@@ -27,7 +27,7 @@ def iter_listed_options(design, catalog):
             yield from ((decision, option.value, pool) for option in options[::step])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("preset", ["eks-standard", "ha-kops", "eks-auto", "spot-saver", "dev"])
 def test_every_listed_option_gives_a_valid_design(context, preset):
     design, faults = presets.load(preset), []
@@ -48,7 +48,7 @@ def test_one_option_of_a_list_question_is_a_list_of_one():
     assert patch == {"regions.backup_regions": ["eu-north-1"]}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("is_derived", [False, True])
 def test_a_backup_region_is_the_same_answer_on_every_route(context, is_derived):
     design, question = presets.load("eks-standard"), get_question("backup-regions")

@@ -25,7 +25,7 @@ from advisor.rules import Severity
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import propose, write_manifests
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 SIZES = ("large", "xlarge", "2xlarge", "4xlarge")
 FAMILIES = {

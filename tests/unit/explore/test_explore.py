@@ -76,7 +76,7 @@ def every_design(
             yield compute_objectives(found)
 
 
-@pytest.mark.long(except_for={"seed": range(3)})
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(15))
 def test_no_design_beats_the_front(seed: int) -> None:
     chance = random.Random(seed)
@@ -110,7 +110,7 @@ def best_of_all(its: DesignSearch, judgement: SearchContext | None = None) -> li
     return [point.figures for point in keep_non_dominated(ObjectivePoint(*each) for each in every)]
 
 
-@pytest.mark.long(except_for={"seed": [2]})
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(3))
 def test_a_rule_that_reads_everything_leaves_the_front_exact(tmp_path: Path, seed: int) -> None:
     design = presets.load(("eks-standard", "ha-kops")[seed % 2])
@@ -130,6 +130,7 @@ def test_a_rule_that_reads_everything_leaves_the_front_exact(tmp_path: Path, see
     assert (some.exact, some.untabled) == (True, ("rules/T-001",))
 
 
+@pytest.mark.long
 def test_a_single_nat_gateway_is_ruled_out_once_and_not_design_by_design() -> None:
     design = paths.replace(presets.load("eks-standard"), {"goals.survive_zone_loss": False})
     fired_rules = []
@@ -145,6 +146,7 @@ def test_a_single_nat_gateway_is_ruled_out_once_and_not_design_by_design() -> No
     assert "NET-021" not in found.untabled
 
 
+@pytest.mark.long
 @given(designs())
 def test_the_rules_count_the_nat_gateways_of_the_plan(design: Design) -> None:
     for mode in NatMode:
@@ -152,6 +154,7 @@ def test_the_rules_count_the_nat_gateways_of_the_plan(design: Design) -> None:
         assert planned.facts["nat_gateways"] == planned.resources.count(ResourceKind.NAT_GATEWAY)
 
 
+@pytest.mark.long
 @given(designs())
 def test_the_parts_of_a_plan_add_up_to_its_bill(design: Design) -> None:
     catalog = bundled()
@@ -166,6 +169,7 @@ def test_the_parts_of_a_plan_add_up_to_its_bill(design: Design) -> None:
     assert sum(len(each.unpriced) for each in bills) == len(whole.unpriced)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("preset", ["eks-standard", "ha-kops"])
 def test_no_change_of_one_knob_saves_more(preset: str) -> None:
     now = by().evaluate(presets.load(preset))
@@ -180,6 +184,7 @@ def test_no_change_of_one_knob_saves_more(preset: str) -> None:
                 assert each[0] >= one.figures[0] or each[1] > tenths or each[2] > parts
 
 
+@pytest.mark.long
 def test_every_platform_has_its_front_and_keeps_what_a_person_decided() -> None:
     now = by().evaluate(presets.load("eks-standard"))
     found = {front.platform: front for front in find_platform_fronts(now, by())}
@@ -194,6 +199,7 @@ def test_every_platform_has_its_front_and_keeps_what_a_person_decided() -> None:
             assert design.observability == front.now.design.observability
 
 
+@pytest.mark.long
 def test_a_missing_price_never_looks_cheap() -> None:
     here = by().evaluate(presets.load("eks-standard"))
     missing = {line.charge for line in here.bill.unpriced}
@@ -201,6 +207,7 @@ def test_a_missing_price_never_looks_cheap() -> None:
         assert {line.charge for line in point.evaluation.bill.unpriced} <= missing
 
 
+@pytest.mark.long
 def test_a_budget_and_a_target_that_are_met_stay_so() -> None:
     goals = {"goals.monthly_budget_usd": 2_500, "goals.availability_percent": 99.95}
     now = by().evaluate(paths.replace(presets.load("eks-standard"), goals))

@@ -30,6 +30,7 @@ def propose_quickly(requirements, **options):
     return propose(requirements, by(), compare_graviton=False, **options)
 
 
+@pytest.mark.long
 def test_every_platform_keeps_the_peak_running_if_launches_may_fail():
     required = wishes(100, survive_zone=False, required_scenarios=(ScenarioId.NO_LAUNCHES,))
     found = propose_quickly(required)
@@ -47,6 +48,7 @@ def test_resizing_meets_a_required_launch_outage(preset):
     assert not by().evaluate(resize_node_groups(larger, by().catalog)).scenarios.missed
 
 
+@pytest.mark.long
 def test_a_scenario_that_no_design_survives_is_named():
     required = wishes(20, tool=Tool.KOPS, required_scenarios=(ScenarioId.DNS,))
     found = propose_quickly(required)
@@ -58,6 +60,7 @@ def test_a_scenario_that_no_design_survives_is_named():
     )
 
 
+@pytest.mark.long
 def test_the_closest_design_is_shown_if_none_fits_the_budget():
     required = wishes(20, tool=Tool.CAPA, survive_zone=False, budget_usd=100)
     found = propose_quickly(required)
@@ -69,6 +72,7 @@ def test_the_closest_design_is_shown_if_none_fits_the_budget():
     )
 
 
+@pytest.mark.long
 def test_a_workload_that_no_nodes_protect_is_named_and_does_not_block():
     ledger = PodShape(name="ledger", kind="StatefulSet", cpu_millicores=200, volumes=1)
     required = replace(wishes(1, tool=Tool.CAPA), shapes=(ledger,))
@@ -89,6 +93,7 @@ def test_a_saving_that_only_a_scenario_shows_is_not_safe():
     assert find_cheapest_without_regression(now, [front]) is None
 
 
+@pytest.mark.long
 def test_no_alternative_misses_a_required_scenario_and_no_saving_worsens_one():
     now = by().evaluate(paths.replace(presets.load("eks-standard"), NO_LAUNCHES))
     search = by().search(now)

@@ -105,6 +105,7 @@ def plan_edit(target, before, after, name="shop"):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @named_cases(
     "target, before, after, milestones",
     {

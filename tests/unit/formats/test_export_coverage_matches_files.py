@@ -203,7 +203,7 @@ def test_no_target_goes_unchecked() -> None:
     assert tuple(DESIGNS) == targets()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("target", "number"), CASES)
 def test_verdicts_are_true(target: str, number: int, pytestconfig: pytest.Config) -> None:
     """What is expressed changes the export, at a place that exists; what only informs does not."""

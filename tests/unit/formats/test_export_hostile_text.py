@@ -140,7 +140,7 @@ def free_fields(preset: str) -> tuple[tuple[str, type], ...]:
     return tuple(found)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(st.sampled_from(TARGETS), st.permutations(HOSTILE))
 def test_any_text_in_any_field_stays_text(chosen: tuple[str, str], texts: list[str]) -> None:
     preset, target = chosen
@@ -166,7 +166,7 @@ def _unchecked(section: BaseModel, text: str) -> Iterator[BaseModel]:
             yield section.model_copy(update={name: text})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("preset", "target"), TARGETS)
 def test_names_are_quoted_although_the_model_checks_them(preset: str, target: str) -> None:
     written = 0
@@ -181,7 +181,7 @@ def test_names_are_quoted_although_the_model_checks_them(preset: str, target: st
     assert written > 5
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_page_shows_text_as_it_is_and_holds_the_commands_alone() -> None:
     plain = export("kops", replace(load("ha-kops"), {"title": "A title"}), CATALOG)
     expected = [token.type for token in PAGE.parse(_readme(plain))]

@@ -221,7 +221,7 @@ def test_a_key_is_created_only_if_the_design_names_none(target: str) -> None:
     assert not any("describe-key" in command for command in named.commands)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_nothing_applies_the_files_that_an_earlier_export_left(tmp_path: Path) -> None:
     bare = {
         "load_balancing.dns": "manual",

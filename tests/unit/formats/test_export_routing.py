@@ -406,7 +406,7 @@ def test_the_readme_of_the_other_region_has_its_steps(changes: Changes, has_scri
     assert (PRIMARY in text, "./failover.sh" in text) == (True, has_script)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_chart_of_a_kops_standby_needs_no_hosted_zone(tmp_path: Path) -> None:
     write_export_directory(export_regions(WITHOUT_VOLUMES, "ha-kops", "kops"), tmp_path / "out")
     standby = api.load(tmp_path / "out" / "regions" / STANDBY)

@@ -69,6 +69,7 @@ def list_changes(run: ScriptRun) -> list[int]:
     return [number for word in words for number in run.find(word)]
 
 
+@pytest.mark.long
 def test_the_traffic_moves_after_the_data_and_the_pods(tmp_path: Path) -> None:
     regions = prepare_standby(tmp_path, TAGGED)
     run = fail_over(regions)
@@ -101,7 +102,7 @@ def test_the_traffic_moves_after_the_data_and_the_pods(tmp_path: Path) -> None:
     assert run.find(PRIMARY) + run.find("aws route53") == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_stopped_workload_with_an_autoscaler_is_started(tmp_path: Path) -> None:
     regions = prepare_standby(tmp_path, TAGGED)
     web = regions.clusters[STANDBY].find("Deployment", "shop", "web")
@@ -134,8 +135,7 @@ FAILURES = [
 ]
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"failing": [call for call, _ in FAILURES[3::3]]})
+@pytest.mark.long
 @pytest.mark.parametrize(("failing", "state"), FAILURES)
 def test_a_failed_step_says_what_remains_and_a_second_run_completes(
     tmp_path: Path, failing: str, state: str
@@ -147,6 +147,7 @@ def test_a_failed_step_says_what_remains_and_a_second_run_completes(
     assert len(regions.account.volumes) == 2
 
 
+@pytest.mark.long
 def test_a_later_run_keeps_the_volumes_that_are_in_use(tmp_path: Path) -> None:
     regions = prepare_standby(tmp_path)
     assert fail_over(regions).code == 0
@@ -183,6 +184,7 @@ def misspell_replicas(regions: TwoRegions) -> None:
     workload["metadata"]["annotations"][REPLICAS] = "two"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("spoil", "message", "skipped"),
     [
@@ -205,6 +207,7 @@ def test_an_unready_standby_is_reported_before_any_change(
         assert fail_over(regions, SKIP=skipped).code == 0
 
 
+@pytest.mark.long
 def test_an_unused_restored_volume_keeps_the_traffic_in_the_primary(tmp_path: Path) -> None:
     regions = prepare_standby(tmp_path)
     regions.account.recovery_points.append(RecoveryPoint("snap-2", "shop/uploads", minutes_ago(5)))
@@ -213,6 +216,7 @@ def test_an_unused_restored_volume_keeps_the_traffic_in_the_primary(tmp_path: Pa
     assert (run.code, regions.account.metrics) == (1, {})
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("changes", "missing"),
     [

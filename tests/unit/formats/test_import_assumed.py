@@ -187,7 +187,7 @@ _CHANGES: dict[str, Any] = {
 }  # fmt: skip
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("preset", ["ha-kops", "eks-standard"])
 def test_every_fact_that_a_field_moves_is_known_to_rest_on_it(preset: str) -> None:
     design = presets.load(preset)

@@ -34,7 +34,7 @@ def test_a_script_stops_before_it_creates_anything(
     assert "The bucket keys publishes" in (folder.path / "README.md").read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("settings", [(), ("BlockPublicAcls", "IgnorePublicAcls")])
 def test_an_account_may_block_public_acls(settings: tuple[str, ...], tmp_path: Path) -> None:
     folder = export_to_account(tmp_path, *settings)
@@ -43,7 +43,7 @@ def test_an_account_may_block_public_acls(settings: tuple[str, ...], tmp_path: P
     assert "policy" in folder.toolbox.aws.buckets["keys"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("setting", "warns"), [("BlockPublicPolicy", False), ("RestrictPublicBuckets", True)]
 )

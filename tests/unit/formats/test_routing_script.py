@@ -43,6 +43,7 @@ def read_annotations(regions: TwoRegions, region: str, name: str = "web") -> dic
     return {key.removeprefix(PREFIX): value for key, value in annotations if key.startswith(PREFIX)}
 
 
+@pytest.mark.long
 def test_only_the_primary_record_has_a_health_check(tmp_path: Path) -> None:
     regions = deploy(tmp_path, WITHOUT_VOLUMES)
     regions.clusters[PRIMARY].objects.append(build_http_route("api"))
@@ -79,6 +80,7 @@ def test_only_the_primary_record_has_a_health_check(tmp_path: Path) -> None:
     assert "annotations" not in route["metadata"]
 
 
+@pytest.mark.long
 def test_each_active_region_checks_its_own_endpoint(tmp_path: Path) -> None:
     regions = deploy(tmp_path, ACTIVE_ACTIVE)
     for number, region in enumerate((PRIMARY, STANDBY), 1):
@@ -131,6 +133,7 @@ def test_the_standby_waits_for_the_record_of_the_primary(tmp_path: Path) -> None
     assert read_annotations(regions, STANDBY) == {}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("reports", "code", "message"),
     [
@@ -165,6 +168,7 @@ def test_a_second_run_completes_a_failed_one(tmp_path: Path, failing: str) -> No
     assert len(regions.account.check_stacks) == 1
 
 
+@pytest.mark.long
 def test_a_record_that_does_not_change_is_reported(tmp_path: Path) -> None:
     regions = deploy(tmp_path, WITH_VOLUMES)
     regions.writes_records = False

@@ -272,7 +272,7 @@ _TRAEFIK = {"load_balancing.kind": "nlb", "load_balancing.ingress": "traefik"}
 _ON_OVERLAY = GATEWAY | {"load_balancing.target_type": "instance"}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("preset", "tool", "changes"),
     [

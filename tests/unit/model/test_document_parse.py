@@ -116,7 +116,7 @@ def test_a_document_refused_says_where_and_what_to_do(data: bytes, line: int, sa
     assert str(caught.value).replace("\n", "").isprintable()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_too_many_entries_are_counted_where_they_are() -> None:
     data = b"nodes:\n  pools:\n" + b"    - {min: 1, max: 2}\n" * MAX_NODES
     with pytest.raises(DocumentError) as caught:

@@ -133,7 +133,7 @@ def kops_writes(design: Design, text: str) -> Iterator[tuple[Any, ...]]:
     yield from (("NAT gateway", zone) for zone in served)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_plan_is_what_kops_makes() -> None:
     differing = {}
     for design, found in drawn("kops", 3, managed=False):
@@ -192,7 +192,7 @@ def capa_writes(found: list[Document]) -> Iterator[tuple[Any, ...]]:
             yield from [("NAT gateway",)] * len(sides[0] & sides[1])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("managed", [False, True])
 def test_the_plan_is_what_cluster_api_makes(managed: bool) -> None:
     differing = {}
@@ -209,7 +209,7 @@ def test_the_plan_is_what_cluster_api_makes(managed: bool) -> None:
 # --- eksctl --------------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_plan_is_what_eksctl_makes() -> None:
     differing = {}
     for design, found in drawn("eksctl", 5, managed=True):

@@ -64,6 +64,7 @@ def accept_and_check(design):
     return session
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("preset", CURRENT_PRESETS)
 def test_a_preset_keeps_its_tool_and_only_placeholder_warnings(preset):
     design = presets.load(preset)
@@ -77,6 +78,7 @@ def test_a_preset_keeps_its_tool_and_only_placeholder_warnings(preset):
         assert len(advice.recommendation.reason) <= 180
 
 
+@pytest.mark.long
 def test_a_budget_out_of_reach_leads_to_the_closest_design():
     def accept(budget):
         design = paths.replace(presets.load("eks-standard"), {"goals.monthly_budget_usd": budget})
@@ -102,6 +104,7 @@ def pytest_generate_tests(metafunc):
         metafunc.parametrize("seed", [pytest.param(0, marks=INCOMPLETE_STANDBY), *range(1, count)])
 
 
+@pytest.mark.long
 def test_random_designs(seed):
     (design,) = design_corpus.designs(TOOLS[seed % len(TOOLS)], 1, seed)
     accept_and_check(design)

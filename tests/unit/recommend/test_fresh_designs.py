@@ -30,6 +30,7 @@ DEVELOPMENT = DesignRequirements(
 IN_THIRD_ZONE = LabelRequirement(key="topology.kubernetes.io/zone", values=("us-east-1c",))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("environment", "pods"),
     [(Environment.DEVELOPMENT, 20), (Environment.DEVELOPMENT, 100), (Environment.PRODUCTION, 100)],

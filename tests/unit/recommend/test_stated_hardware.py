@@ -91,7 +91,7 @@ def test_whether_a_design_meets_the_need(goals, pool, met):
     assert [need.met for need in list_needs(design, bundled())] == [met]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_proposal_has_the_stated_hardware():
     needs = {"gpus": 2, "gpu_memory_gib": 40, "local_disk_gib": 20, "local_disk_pods": 3}
     result = api.propose(pods=30, region="us-west-2", **needs)
@@ -104,7 +104,7 @@ def test_every_proposal_has_the_stated_hardware():
         assert all(need.met for need in list_needs(design, bundled()))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @named_cases(
     "needs, text",
     {

@@ -42,6 +42,7 @@ def list_ingress_questions(wizard):
     ]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("needs", [{"pods": 150}, {"aws_operates_nodes": True}])
 def test_one_az_on_eks_has_subnets_in_two_until_it_is_taken_back(needs):
     original = recommend(**needs)
@@ -70,6 +71,7 @@ def test_one_az_reaches_the_exported_node_groups():
     assert {tuple(group["availabilityZones"]) for group in config["managedNodeGroups"]} == {(A,)}
 
 
+@pytest.mark.long
 def test_one_az_outlasts_another_control_plane_and_region():
     wizard = open_design(recommend(environment="development"))
     wizard.answer(ZONE_COUNT, 1)
@@ -84,6 +86,7 @@ def test_one_az_outlasts_another_control_plane_and_region():
         assert not wizard.evaluation.findings.count(Severity.ERROR)
 
 
+@pytest.mark.long
 def test_us_west_1_has_two_azs_and_no_etcd_quorum_after_an_outage():
     result = api.propose(get_context(), region="us-west-1", pods=30)
     assert {len(design.placement.zones) for design in result.designs.values()} == {2}
@@ -100,6 +103,7 @@ def test_an_older_account_keeps_its_third_az_in_us_west_1():
     assert open_design(design).advise(ZONE_COUNT).recommendation.value == 3
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("tool", ["terraform", "kops"])
 def test_a_private_api_has_public_applications(tool):
     design = recommend(network="private-api", tool=tool)
@@ -107,6 +111,7 @@ def test_a_private_api_has_public_applications(tool):
     assert get_context().evaluate(design).plan.facts["missed_needs"] == []
 
 
+@pytest.mark.long
 def test_routing_lowers_the_total_only_once_accepted():
     wizard = open_design(recommend())
     assert "east-west-traffic" in list_ingress_questions(wizard)

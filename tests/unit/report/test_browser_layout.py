@@ -85,7 +85,7 @@ async def find_layout_faults(svgs: dict[str, str], folder: Path) -> dict[str, li
     return {name: found for name, found in faults.items() if found}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_text_is_clipped_or_overlapped(tmp_path):
     diagrams = {name: get_architecture(name) for name in NAMES}
     for name in ("ha-kops", "six-azs", "single-nat", "long-names"):
@@ -111,7 +111,7 @@ async def count_printed_pages(records: list[DecisionRecord], folder: Path) -> li
     return counts
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_report_prints_on_at_most_six_pages_before_its_appendix(tmp_path):
     context = RecordContext(bundled(), Parameters.bundled(), load_rules(), evaluate_design)
     # Dozens of findings and differences fill every section to its limit.

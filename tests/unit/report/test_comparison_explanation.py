@@ -614,7 +614,7 @@ def test_volumes_that_a_backup_tool_may_cover_are_not_called_unprotected():
     assert not find_risks(build_unread(NO_BACKUPS, "platform.backup_tool"), build({})).lost_backups
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_smaller_served_share_is_given_in_figures_and_not_denied_by_the_details():
     two = api.propose(get_context(), pods=60, environment="development").recommended
     three = paths.replace(two, {"placement.zones": [two.placement.region + z for z in "abc"]})

@@ -56,7 +56,7 @@ def test_a_charge_without_a_price_is_no_saving(context):
     assert "before usage charges" in describe_cost_change(*pair)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_record_leads_with_scenarios_and_departures(context, one_and_three):
     one, three = one_and_three
     bench = RecordContext(context.catalog, context.parameters, context.rules, context.evaluate)

@@ -104,7 +104,7 @@ class TestWaived:
         assert self.design.list_new_findings() == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(ANY_TEXT, SOME_TEXT, ANY_TEXT, ANY_TEXT)
 def test_no_text_breaks_a_format(title: str, message: str, remedy: str, name: str) -> None:
     fired = result(title=title, message=message, remedy=remedy)

@@ -9,7 +9,7 @@ from tests.support.open_needs import build_deployment
 from tests.unit.recommend.sessions import get_context
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(("tool", "has_label"), [("kops", False), ("eksctl", True)])
 def test_the_selector_for_on_demand_nodes_needs_a_managed_node_group(tmp_path, tool, has_label):
     file = tmp_path / "pods.yaml"

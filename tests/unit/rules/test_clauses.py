@@ -50,7 +50,7 @@ def test_the_outermost_comparison(clause: str, sides: tuple[str, str, str] | Non
     assert split_comparison(clause) == sides
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("preset", presets.names())
 def test_clauses_agree_with_the_rule(book: RuleBook, preset: str) -> None:
     evaluation = evaluate(presets.load(preset), bundled(), book, TODAY)

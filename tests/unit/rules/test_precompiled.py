@@ -106,7 +106,7 @@ def test_a_named_pack_is_compiled_with_its_own_rule_ids(installed) -> None:
     assert load(RulePack(installed.path, "acme")) is RECOMPILED
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_build_step_covers_all_rules_and_file_checks(tmp_path, monkeypatch) -> None:
     precompile(tmp_path)
     monkeypatch.setattr(resources, "PRECOMPILED", tmp_path)

@@ -54,7 +54,7 @@ def check_diff(cluster, selector, reload):
     return result.total
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_several_rows_together_save_the_stated_total(open_cluster):
     cluster = open_cluster(PRODUCTION.replace("1.32", "1.34"), PRODUCTION_PODS)
     path = Path(cluster.reference)
@@ -63,7 +63,7 @@ def test_several_rows_together_save_the_stated_total(open_cluster):
     assert {path.rpartition(".")[2] for path in total.candidate.values} == {"instance_types"}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_row_of_a_corpus_file(source, context, tmp_path, monkeypatch, record_property):
     monkeypatch.chdir(tmp_path)
     name, _, target = source.partition(":")

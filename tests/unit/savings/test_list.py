@@ -40,7 +40,7 @@ def list_candidate_ids(cluster):
     return {each.id for each in list_candidates(cluster.design_evaluation, bundled())}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_node_group_of_a_production_cluster_gets_its_savings(open_cluster):
     ranked = rank(open_cluster(PRODUCTION, PRODUCTION_PODS))
     amounts = get_amounts(ranked)
@@ -72,7 +72,7 @@ def test_each_node_group_of_a_production_cluster_gets_its_savings(open_cluster):
     assert [ranked.get_number(row) for row in first] == list(range(1, len(first) + 1))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_terraform_rows_have_their_line_and_a_diff_where_one_can_be_written(open_cluster):
     savings = list_savings(open_cluster(STAGING, name="main.tf"))
     amounts = get_amounts(savings.ranked)
@@ -138,7 +138,7 @@ def test_pods_that_select_an_instance_type_keep_it(open_cluster):
     assert not {"instance-type:web", "graviton:web"} & amounts.keys()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_two_groups_do_not_both_give_up_the_spare_capacity(open_cluster):
     text = eksctl(group("a", "m6a.2xlarge", 12), group("b", "m6a.2xlarge", 12))
     cluster = open_cluster(text, manifests(WEB))
@@ -177,7 +177,7 @@ def test_no_node_is_removed_without_the_pods(open_cluster):
     assert not [name for name in list_candidate_ids(open_cluster(PRODUCTION)) if "size" in name]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_only_an_upgrade_ends_extended_support_and_no_diff_skips_a_version(open_cluster):
     cluster = open_cluster(PRODUCTION)
     assert rank(cluster, free=["support-type"], hold=["all"]).rows == ()
@@ -189,7 +189,7 @@ def test_only_an_upgrade_ends_extended_support_and_no_diff_skips_a_version(open_
     assert (result.monthly_usd, result.advice.complete) == (0, False)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_version_row_is_the_upgrade_step_and_stays_out_of_other_diffs(open_cluster):
     cluster = open_cluster(PRODUCTION.replace("1.32", "1.34"))
     alone = advise_savings(cluster, ["extended-support"])
@@ -227,7 +227,7 @@ def test_savings_that_exclude_each_other_are_rejected(open_cluster):
         advise_savings(cluster, ["instance-type:web,graviton:web"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_small_groups_share_a_row_and_can_still_be_chosen_alone(open_cluster, monkeypatch):
     monkeypatch.setattr("advisor.savings.ranking._MAX_ROWS_PER_KIND", 2)
     cluster = open_cluster(eksctl(*(group(f"g{n}", "m5.xlarge", 6 - n) for n in range(4))))
@@ -322,7 +322,7 @@ def test_a_row_does_not_level_control_plane_nodes_that_differ(open_cluster, old,
     assert uniform - list_candidate_ids(open_cluster(kops().replace(old, new, 1))) == {dropped}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_diff_has_all_of_its_row_or_there_is_none(open_cluster):
     shared = STAGING.replace('["m5.xlarge"]', "[var.type]").replace('["g4dn.xlarge"]', "[var.type]")
     text = f'variable "type" {{ default = "m5.xlarge" }}\n{shared}'
@@ -373,7 +373,7 @@ def test_fewer_nodes_get_a_diff_although_the_import_then_assumes_other_pods(open
     assert "+  desiredCapacity: 3" in result.advice.diff
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_database_group_without_its_pods_is_not_taken_for_empty(open_cluster):
     text = eksctl(group("web", "m6a.2xlarge", 12), group("kafka", "r6a.2xlarge", 6))
     web = workload("web", 10, "1", "2Gi")
@@ -395,7 +395,7 @@ def test_a_large_gp2_volume_keeps_its_throughput(open_cluster):
     assert result.monthly_usd == 3 * (500 * Decimal("0.02") - 125 * Decimal("0.04"))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_rows_that_need_a_measurement_or_an_upgrade_plan_are_not_safe(open_cluster):
     rows = {row.id: row for row in rank(open_cluster(STAGING, name="main.tf")).rows}
     rows |= {row.id: row for row in rank(open_cluster(kops(), manifests(WEB))).rows}
@@ -405,7 +405,7 @@ def test_rows_that_need_a_measurement_or_an_upgrade_plan_are_not_safe(open_clust
         assert kind in {loss.kind for loss in rows[name].losses}, name
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_desired_size_that_terraform_ignores_saves_nothing_by_itself(open_cluster):
     text = STAGING.replace("min_size       = 9", "min_size       = 2")
     cluster = open_cluster(text, manifests(workload("web", 4, "1", "1Gi")), name="main.tf")

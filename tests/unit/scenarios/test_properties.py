@@ -62,6 +62,7 @@ def assert_no_worse(preset, before, after):
     assert [(c.scenario.id, c.before.cause, c.after.cause) for c in changes if c.differs] == []
 
 
+@pytest.mark.long
 @MANY
 @given(_presets, _settings, _zones, _sizes, st.integers(1, 9))
 def test_more_spare_capacity_never_worsens_a_result(preset, changes, zones, sizes, more):
@@ -88,6 +89,7 @@ def test_three_azs_are_never_worse_than_one_with_volumes_on_mixed_spot_nodes():
     assert_no_worse("eks-standard", one, changes | sized(3, 3))
 
 
+@pytest.mark.long
 @MANY
 @given(_presets, _settings.filter(lambda changes: not mixes_spot_with_volumes(changes)), _sizes)
 def test_three_azs_are_never_worse_than_one(preset, changes, sizes):
@@ -107,6 +109,7 @@ def stays_down(impact):
     return impact.outcome is Outcome.DOWN and impact.failover_seconds is None
 
 
+@pytest.mark.long
 @MANY
 @given(_presets, _settings, _zones, _sizes, st.sampled_from([1, 3]))
 def test_dependency_graph_agrees_with_the_verdicts(preset, changes, zones, sizes, count):
@@ -132,6 +135,7 @@ def test_estimate_counts_an_az_outage_wherever_it_takes_the_workloads_down(prese
     assert is_stranded == stays_down(result.workloads)
 
 
+@pytest.mark.long
 @MANY
 @given(any_designs())
 def test_every_design_gets_a_result_with_a_cause(design):
@@ -155,6 +159,7 @@ _shapes = st.lists(
 )
 
 
+@pytest.mark.long
 @MANY
 @given(_presets, _settings, _zones, _sizes, _shapes)
 def test_changing_only_the_goal_changes_no_outcome(preset, base, zones, sizes, shapes):

@@ -92,7 +92,7 @@ def test_with_graviton_only_pods_that_select_amd64_stay_on_it() -> None:
     assert {p.name: p.architecture for p in pools} == {"workers": "arm64", "amd64": "amd64"}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_spot_is_offered_only_if_stateful_pods_cannot_land_on_it() -> None:
     stateful = {"kind": "StatefulSet", "volumes": 1}
     assert plan(WEB, shape("db", 3, 500, 1, **stateful)).with_spot == ()
@@ -140,7 +140,7 @@ def test_a_candidate_is_rejected_only_if_it_schedules_worse() -> None:
     assert SchedulingCheck(small, bundled()).accepts(design)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_alternative_runs_the_pods_that_the_design_runs() -> None:
     shapes = (WEB, shape("orders", 6, 2000, 8), shape("reports", 1, 4000, 24))
     now = by().evaluate(size_for_workload(load_preset("eks-standard", *shapes), bundled()))
@@ -158,7 +158,7 @@ def test_pods_on_tainted_nodes_are_not_demand_on_the_other_nodes() -> None:
     assert build_peak_demand(plan(WEB, model).design).peak == (36 * 0.25, 36 * 0.5)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_add_ons_prefer_the_on_demand_nodes_of_a_fleet_with_spot() -> None:
     fleets = plan(WEB)
     design = with_node_groups(fleets.design, fleets.with_spot[0])

@@ -68,7 +68,7 @@ def test_a_gpu_job_without_efa_gets_no_spare_node_either():
     assert evaluate_scenarios(design, bundled()).missed == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_exports_attach_every_efa_interface_and_install_the_device_plugin():
     design = plan("eks-standard", TRAINER)
     for target, interface, placement in (
@@ -85,7 +85,7 @@ def test_the_exports_attach_every_efa_interface_and_install_the_device_plugin():
     assert "daemonset/aws-efa-k8s-device-plugin" not in text  # eksctl installs its own
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_neuron_pods_get_the_instances_the_ami_and_the_device_plugin():
     design = plan("eks-standard", WEB, INFERENCE)
     assert design.nodes.pools[-1].instance_types == ("inf2.xlarge",)
@@ -95,6 +95,7 @@ def test_neuron_pods_get_the_instances_the_ami_and_the_device_plugin():
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize(
     ("preset", "pods", "reason"),
     [

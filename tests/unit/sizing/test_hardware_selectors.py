@@ -92,8 +92,7 @@ def test_the_catalog_gives_each_type_the_labels_of_the_reference():
     assert differences == [(f"g7.{n}xlarge", "network-bandwidth") for n in (2, 4, 8)]
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"seed": range(6)})
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(40))
 def test_a_proposal_satisfies_a_random_selector_or_no_type_does(seed, tmp_path):
     rng = random.Random(seed)

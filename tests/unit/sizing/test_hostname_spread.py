@@ -103,8 +103,7 @@ def build_spread_deployment(name, replicas, skew):
     return deployment
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"seed": [0]})
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(3))
 def test_every_platform_is_proposed(tmp_path, seed):
     pick = random.Random(seed).choice
@@ -122,7 +121,7 @@ def test_every_platform_is_proposed(tmp_path, seed):
     assert "nodeTaintsPolicy: Honor" in note
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_anti_affinity_in_a_tight_node_pool_skips_no_platform(tmp_path):
     """These pods fit on one node fewer while the sizer holds back its margin."""
     deployments = []

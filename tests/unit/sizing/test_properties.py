@@ -101,7 +101,7 @@ def test_more_load_or_a_higher_level_never_costs_much_less(seed):
             assert more >= less * 0.95
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_more_cpu_for_the_same_memory_never_costs_much_less():
     base = draw_design(0, {"workload.pods": 300, "workload.memory_requests_gib": 300})
     designs = [paths.replace(base, {"workload.cpu_requests_vcpus": n}) for n in range(90, 260, 10)]

@@ -10,7 +10,7 @@ from advisor.sizing.spare_cost import estimate_spare_cost
 from tests.support.node_pools import plan_node_pools
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_spare_cost_grows_with_the_capacity_level():
     def estimate(level):
         design = plan_node_pools(250, 50, 100, {"goals.capacity_after_zone_loss": level})

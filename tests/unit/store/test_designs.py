@@ -361,7 +361,7 @@ def test_a_second_writer_waits_and_then_gives_up(store: DesignStore) -> None:
     assert "Nothing was changed" in caught.value.hint
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_many_processes_lose_nothing(store: DesignStore) -> None:
     script = (
         "import sys; from pathlib import Path; from advisor.store.designs import DesignStore\n"
@@ -469,7 +469,7 @@ def test_home_is_where_the_variable_says(
     assert get_data_folder() == private_home / "mine"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_opening_a_file_by_path_does_not_need_the_heavy_packages(tmp_path: Path) -> None:
     path = tmp_path / "d.yaml"
     path.write_text("name: x\n")

@@ -43,7 +43,7 @@ def project(tmp_path):
     return Project(tmp_path)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_kill_at_every_point_of_the_edit(project, tmp_path):
     project.edit()  # loads the lazy imports, whose files would count as operations
     changed_when_killed = set()
@@ -59,7 +59,7 @@ def test_kill_at_every_point_of_the_edit(project, tmp_path):
     assert project.read() == NEW
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_kill_at_every_point_of_the_rollback(project, tmp_path):
     project.edit()
     for number in count():

@@ -170,7 +170,7 @@ def test_journal_cannot_move_files_out_of_the_folder(tmp_path):
     assert not (tmp_path / "planted").exists()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_kill_at_every_point_leaves_the_old_or_the_new_folder(tmp_path, trees):
     outcomes = set()
     for number in count():
@@ -189,7 +189,7 @@ def interrupt_overwrite(folder):
     return folder
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_kill_at_every_point_of_the_rollback(tmp_path, trees):
     for number in count():
         folder = interrupt_overwrite(tmp_path / str(number))
@@ -201,7 +201,7 @@ def test_kill_at_every_point_of_the_rollback(tmp_path, trees):
     assert number > 10
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_full_disk_at_every_point_leaves_the_old_or_the_new_folder(tmp_path, trees):
     refusals = 0
     for number in count():

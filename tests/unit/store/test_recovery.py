@@ -74,7 +74,7 @@ def test_discarded_work_is_gone(recoveries: RecoveryStore, tmp_path: Path) -> No
     assert list((tmp_path / "recovery").iterdir()) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_work_survives_a_kill(recoveries: RecoveryStore, tmp_path: Path) -> None:
     script = (
         "import os, signal, sys; from pathlib import Path\n"

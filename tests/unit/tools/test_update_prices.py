@@ -59,7 +59,7 @@ def test_rewriting_a_file_keeps_its_bytes(data):
     assert is_unchanged(data, "global.json")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_kind_of_price_is_updated(server, data):
     assert update_prices(data, (), None, NOW) == []
     book = Catalog(data).region(REGION)
@@ -78,7 +78,7 @@ def test_every_kind_of_price_is_updated(server, data):
     assert (manifest["as_of"], manifest["files"][REGION_FILE]["sha256"]) == ("2040-01-15", digest)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_data_that_aws_does_not_return_survives_repeated_updates(server, data):
     update_prices(data, (), None, NOW)
     first = (data / REGION_FILE).read_bytes()
@@ -115,7 +115,7 @@ def test_a_failed_request_leaves_the_region_unchanged(server, data, capsys):
     assert is_unchanged(data)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_region_that_the_account_has_not_enabled_still_gets_list_prices(server, data):
     server.fail(aws.error("AuthFailure", 401), times=9, when=lambda call: call.service == "ec2")
     assert update_prices(data, (), None, NOW) == []

@@ -130,7 +130,7 @@ def test_an_amazon_linux_2_group_is_replaced_once(upgrade) -> None:
     assert "name: system-al2023\n" in last
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_only_unsupported_kops_amis_are_replaced(upgrade) -> None:
     custom = "image: ami-0123456789abcdef0"
     text = re.sub(r"image: \S*ubuntu\S*", custom, KOPS_1_30, count=1)
@@ -241,8 +241,7 @@ def test_deadlines_come_by_day_with_what_they_cost() -> None:
 OLD = list(old_manifests())
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"first": range(0, 20, 6)})
+@pytest.mark.long
 @pytest.mark.parametrize("first", range(20))
 def test_all_steps_of_an_old_manifest_leave_a_file_that_the_tool_takes(upgrade, first: int) -> None:
     for old in OLD[first::20]:

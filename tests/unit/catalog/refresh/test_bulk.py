@@ -184,7 +184,7 @@ def test_files_without_columns_of_commitments_still_serve() -> None:
     assert product.reserved == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_memory_does_not_grow_with_the_file() -> None:
     other = machine("m5.large", "0.9", tenancy="Dedicated")
     sku = other["product"]["sku"]

@@ -275,7 +275,7 @@ def test_a_question_that_aws_does_not_take(server: PriceListServer, api: PriceLi
         ask(api)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_garbage_among_the_items_is_counted_and_left_out(
     server: PriceListServer, api: PriceListApi
 ) -> None:

@@ -151,7 +151,7 @@ def test_who_may_read_prices_alone_gets_a_note(server: PriceListServer, tmp_path
     }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_failed_call_keeps_what_was_known_and_is_asked_again(
     server: PriceListServer, tmp_path: Path
 ) -> None:

@@ -108,7 +108,7 @@ def files(cache: PriceCache) -> dict[str, bytes]:
     return {path.name: path.read_bytes() for path in cache.folder.glob("*.json")}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_whole_region(
     server: PriceListServer, api: PriceListApi, spot: SpotPriceHistoryApi, cache: PriceCache
 ) -> None:
@@ -152,7 +152,7 @@ def test_a_refreshed_price_says_where_it_is_from(
     assert zone.provenance.layer is PriceLayer.REFRESHED
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_offer_files_say_the_same_as_the_api(
     server: PriceListServer, api: PriceListApi, cache: PriceCache, tmp_path: Path
 ) -> None:
@@ -206,7 +206,7 @@ def test_spot_zones_of_an_older_answer_are_looked_up(
     assert list(catalog(cache).region(REGION).spot_by_zone("m5.large")) == ["euc1-az2"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_spot_without_permission_for_zones_is_an_average(
     server: PriceListServer, spot: SpotPriceHistoryApi, cache: PriceCache
 ) -> None:
@@ -223,7 +223,7 @@ def test_spot_without_permission_for_zones_is_an_average(
     assert (zone, str(price.usd)) == ("", "0.05")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_spot_in_a_region_that_is_not_enabled_fails_alone(
     server: PriceListServer, api: PriceListApi, spot: SpotPriceHistoryApi, cache: PriceCache
 ) -> None:
@@ -274,7 +274,7 @@ def test_traffic_is_given_up_when_the_region_has_no_name(
 # --- ending early ------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cancelled_refresh_leaves_the_prices_alone_and_the_next_goes_on(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:
@@ -310,7 +310,7 @@ def test_answers_of_an_unfinished_refresh_expire(cache: PriceCache, tmp_path: Pa
     assert cache.unfinished(REGION, NOW.date().replace(day=21)) == {}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_failed_question_keeps_its_older_answer_and_only_it_is_asked_again(
     server: PriceListServer, api: PriceListApi, cache: PriceCache
 ) -> None:

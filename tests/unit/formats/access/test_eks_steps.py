@@ -113,6 +113,7 @@ def test_an_entry_keeps_its_other_groups_and_its_username(cluster: Cluster, crea
         assert cluster.account.usernames[DEVELOPERS] == "dev"
 
 
+@pytest.mark.long
 def test_new_tags_keep_the_other_groups_of_an_entry_in_a_stack(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, "cloudformation")
     cluster.create(PIPELINE, ROLES)
@@ -159,6 +160,7 @@ def test_another_role_adds_changes_and_removes_roles(cluster: Cluster) -> None:
     assert cluster.account.list_groups() == {}
 
 
+@pytest.mark.long
 def test_the_creator_keeps_its_entry_when_it_is_no_longer_listed(cluster: Cluster) -> None:
     cluster.create(ADMINS, ROLES)
     assert f"Warning: {ADMINS} is still a cluster admin" in cluster.change(ADMINS, [])
@@ -198,6 +200,7 @@ def test_the_admin_parameter_may_name_a_listed_role(tmp_path: Path, creator: str
     assert cluster.account.entries == LISTED | {creator: ADMIN, AUDITORS: ADMIN}
 
 
+@pytest.mark.long
 def test_the_role_of_the_admin_parameter_is_listed_later(tmp_path: Path) -> None:
     cluster = Cluster(tmp_path, "cloudformation")
     cluster.create(PIPELINE, [], parameter=f"AdminRoleArn={ADMINS}")
@@ -221,6 +224,7 @@ def test_another_listed_role_repeats_the_first_deployment(tmp_path: Path) -> Non
     assert cluster.account.entries == LISTED | viewers | {AUDITORS: ADMIN}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("flag", ["true", "false", "true # not: false"])
 def test_the_creator_of_an_imported_config_gets_one_entry(tmp_path: Path, flag: str) -> None:
     key = "bootstrapClusterCreatorAdminPermissions"

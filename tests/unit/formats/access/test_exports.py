@@ -178,7 +178,7 @@ def test_terraform_gives_a_listed_creator_its_groups(stays_admin: bool) -> None:
     assert sum(" set_access_groups " in line for line in commands) == (0 if stays_admin else 2)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_change_script_of_terraform_is_no_gap_in_its_folder(tmp_path: Path) -> None:
     write_export_directory(export("terraform", build_design("terraform"), bundled()), tmp_path)
     assert "other_kubernetes_groups" in (tmp_path / "apply/steps.sh").read_text()
@@ -186,7 +186,7 @@ def test_the_change_script_of_terraform_is_no_gap_in_its_folder(tmp_path: Path) 
     assert "outside Terraform" not in str(gaps)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", TARGETS)
 def test_the_change_steps_are_named_and_pass_shellcheck(target: str, tmp_path: Path) -> None:
     for roles, client in ((ROLES, "old"), ([grant(f"{AUDITORS}+=,.@2", "view")], "new")):

@@ -105,7 +105,7 @@ def test_changing_the_provider_is_a_loss(before: Any, changes: Any, is_lost: boo
     assert ("ends OIDC logins" in list_labels(old, paths.replace(old, changes))) == is_lost
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_folder_whose_design_lost_its_admin_is_not_exported(run: Any, tmp_path: Path) -> None:
     source, folder = tmp_path / "design.yaml", tmp_path / "out"
     source.write_text(

@@ -117,6 +117,7 @@ SOURCES = {"eksctl": write_eksctl, "cloudformation": write_cloudformation, "modu
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize("target", TARGETS)
 def test_an_export_reads_back_with_the_same_answers(target: str) -> None:
     design = build_design(target, changes=OIDC)
@@ -212,7 +213,7 @@ def test_the_provider_of_the_module_is_read_as_far_as_it_is_known() -> None:
     assert groups == 'OIDC groups with the default prefix, where an export has "oidc:"'
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", ["eksctl", "cloudformation"])
 def test_an_edit_keeps_the_access_that_a_design_cannot_hold(target: str) -> None:
     text = SOURCES[target](
@@ -303,7 +304,7 @@ def test_a_changed_eksctl_provider_keeps_its_other_settings_and_gets_a_new_name(
     assert "identityProviders" not in edit(text, "eksctl", {"identity.authentication": "iam"})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_template_gets_a_provider_and_says_how_it_is_replaced() -> None:
     text = edit(write_cloudformation(), "cloudformation", OIDC)
     changed = edit(text, "cloudformation", {"identity.oidc.client_id": "new"})
@@ -349,7 +350,7 @@ def test_identity_mappings_become_roles_or_are_named() -> None:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("changes", [None, OIDC], ids=["iam", "oidc"])
 def test_a_kops_edit_takes_system_masters_away_and_keeps_other_mappings(changes: Any) -> None:
     text = write_kops(*MAPPINGS, changes=changes)

@@ -72,6 +72,7 @@ def references(tree: Any) -> Iterator[tuple[str, str]]:
             yield from references(value)
 
 
+@pytest.mark.long
 @given(designs())
 def test_files_read_back_as_they_were_meant(design: Design) -> None:
     found = export("capa", design, CATALOG)
@@ -82,6 +83,7 @@ def test_files_read_back_as_they_were_meant(design: Design) -> None:
         assert list(yaml.safe_load_all(file.text)) == strip_comments(list(meant))
 
 
+@pytest.mark.long
 @given(TEXTS, st.dictionaries(TEXTS, TEXTS, max_size=3), TEXTS)
 def test_hostile_strings_come_back_as_they_went_in(
     text: str, notes: dict[str, str], label: str
@@ -108,6 +110,7 @@ def test_every_object_has_its_own_name_that_a_label_holds(design: Design) -> Non
     assert all(0 < len(name) <= 63 and not name.endswith("-") for _, name in found)
 
 
+@pytest.mark.long
 @given(designs())
 def test_every_reference_meets_an_object(design: Design) -> None:
     found = written(design)

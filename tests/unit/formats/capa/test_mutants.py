@@ -58,7 +58,7 @@ def mutant(text: str, chance: random.Random) -> str:
     return yaml.safe_dump_all(documents, sort_keys=False)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("shape", SHAPES)
 def test_no_mutant_is_a_crash(shape: str) -> None:
     chance = random.Random(shape)

@@ -625,7 +625,7 @@ def test_termination_handler_has_a_queue_and_groups_that_wait() -> None:
     assert "look_up QUEUE_URL" in read_install_script(exported(changes=changes))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_small_templates_need_no_bucket_and_large_ones_say_so() -> None:
     assert "--s3-bucket" not in commands()[0]
     pools = [{"name": f"pool-{i}", "kind": "managed-node-group"} for i in range(20)]
@@ -637,7 +637,7 @@ def test_small_templates_need_no_bucket_and_large_ones_say_so() -> None:
     assert texts["apply/steps.sh"].count("--s3-bucket") == 2  # a creation and an update
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_steps_leave_the_template_before_a_bucket_is_needed() -> None:
     for count in range(0, 100, 2):
         found = exported(
@@ -651,7 +651,7 @@ def test_the_steps_leave_the_template_before_a_bucket_is_needed() -> None:
     pytest.fail("the steps were never left out")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_reasons_go_before_a_bucket_is_needed() -> None:
     """Somewhere between a template that fits and one that does not, the reasons make it fit."""
     pools = [{"name": f"p{i}", "kind": "managed-node-group"} for i in range(1)]

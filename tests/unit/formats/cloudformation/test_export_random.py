@@ -53,6 +53,7 @@ def designs(draw: st.DrawFn) -> Design:
     return design
 
 
+@pytest.mark.long
 @given(designs())
 def test_files_read_back_as_they_were_meant(design: Design) -> None:
     made = build_template(design, CATALOG)
@@ -65,6 +66,7 @@ def test_files_read_back_as_they_were_meant(design: Design) -> None:
         assert list(yaml.safe_load_all(file.text)) == [strip_comments(each) for each in meant]
 
 
+@pytest.mark.long
 @given(designs())
 def test_everything_named_is_there_and_nothing_waits_for_itself(design: Design) -> None:
     found = Template(strip_comments(build_template(design, CATALOG).tree()))
@@ -75,6 +77,7 @@ def test_everything_named_is_there_and_nothing_waits_for_itself(design: Design) 
         assert name not in found.before(name)
 
 
+@pytest.mark.long
 @given(designs())
 def test_totals_of_the_pools_are_kept(design: Design) -> None:
     found = Template(strip_comments(build_template(design, CATALOG).tree()))
@@ -89,6 +92,7 @@ def test_totals_of_the_pools_are_kept(design: Design) -> None:
     assert sum(managed) + sum(own) == sum(pool.max for pool in pools)
 
 
+@pytest.mark.long
 @given(st.dictionaries(WORDS, WORDS, max_size=4))
 def test_labels_come_back_as_they_are(wanted: dict[str, str]) -> None:
     design = replace(load("eks-standard"), {"nodes.pools[0].labels": wanted})
@@ -122,6 +126,7 @@ def substituted(text: str) -> str:
     return found
 
 
+@pytest.mark.long
 @given(TEXTS, TEXTS, TEXTS)
 def test_words_of_people_change_nothing_in_the_template(title: str, note: str, reason: str) -> None:
     quiet = load("eks-auto")

@@ -190,6 +190,7 @@ def without_zones(found: Iterator[tuple[Any, ...]]) -> Counter[tuple[Any, ...]]:
     return Counter((each[0], *each[2:]) if each[0] in named else each for each in found)
 
 
+@pytest.mark.long
 @given(comparable())
 def test_the_plan_counts_what_the_stack_makes(design: Design) -> None:
     tree = tree_of(design)
@@ -197,6 +198,7 @@ def test_the_plan_counts_what_the_stack_makes(design: Design) -> None:
     assert without_zones(planned(design)) == without_zones(made(tree))
 
 
+@pytest.mark.long
 @given(comparable())
 def test_machines_stand_in_the_zones_of_the_plan(design: Design) -> None:
     """Where each group has one zone."""
@@ -227,6 +229,7 @@ def test_the_plan_of_a_preset_is_what_the_stack_makes(name: str) -> None:
 
 
 # --- laws ----------------------------------------------------------------------------------------
+@pytest.mark.long
 @given(self_run())
 def test_every_stack_is_small_enough_and_its_scripts_parse(design: Design) -> None:
     tree = tree_of(design)
@@ -242,6 +245,7 @@ def test_every_stack_is_small_enough_and_its_scripts_parse(design: Design) -> No
     assert (done.returncode, done.stderr) == (0, "")
 
 
+@pytest.mark.long
 @given(self_run())
 def test_the_text_is_the_template(design: Design) -> None:
     tree = tree_of(design)
@@ -249,6 +253,7 @@ def test_the_text_is_the_template(design: Design) -> None:
         assert read(export("cloudformation", design, CATALOG).text) == tree
 
 
+@pytest.mark.long
 @given(self_run())
 def test_what_refers_to_something_finds_it(design: Design) -> None:
     tree = tree_of(design)
@@ -275,6 +280,7 @@ def references(tree: Any) -> Iterator[str]:
             yield from references(each)
 
 
+@pytest.mark.long
 @given(st.dictionaries(TEXTS, TEXTS, max_size=4), TEXTS, TEXTS, TEXTS)
 def test_hostile_texts_stay_texts(
     labels: dict[str, str], title: str, note: str, image: str
@@ -313,6 +319,7 @@ def node_labels(join: str) -> list[str]:
     return [pair for pair in flags.get("node-labels", "").split(",") if pair]
 
 
+@pytest.mark.long
 @given(TEXTS)
 def test_a_dynamic_reference_never_reaches_aws(text: str) -> None:
     value = "{{resolve:ssm:/secret}}" + text

@@ -110,7 +110,7 @@ def random_designs() -> Iterator[Design]:
     return islice(designs("cloudformation", 4 * RANDOM, 5, Advice(judged, rules())), RANDOM)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_random_designs_come_back() -> None:
     wrong = []
     for design in random_designs():
@@ -228,7 +228,7 @@ def difference(before: str, after: str) -> list[str]:
     return [line for line in lines if line[0] in "+-" and line[:3] not in ("+++", "---")]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["eks-standard", "ha-kops"])
 def test_an_unchanged_design_gives_the_template_byte_for_byte(name: str) -> None:
     text = exported(presets.load(name))
@@ -236,7 +236,7 @@ def test_an_unchanged_design_gives_the_template_byte_for_byte(name: str) -> None
     assert back(SAMPLE, {}) == SAMPLE
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_size_of_ours_changes_in_one_line() -> None:
     text = exported(presets.load("eks-standard"))
     assert difference(text, back(text, {"nodes.pools[workers].max": 18})) == [
@@ -245,7 +245,7 @@ def test_a_size_of_ours_changes_in_one_line() -> None:
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("changes", "lines"),
     [
@@ -283,7 +283,7 @@ def test_a_change_is_made_where_the_value_stands(changes: dict[str, Any], lines:
     assert changed == lines
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_what_is_new_names_the_resources_of_the_template() -> None:
     found = back(SAMPLE, {"addons.metrics_server": True})
     (addon,) = [
@@ -295,7 +295,7 @@ def test_what_is_new_names_the_resources_of_the_template() -> None:
     assert addon["DependsOn"] == ["Workers", "SpotNodes"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_new_pool_stands_on_the_ground_of_the_template() -> None:
     pools = [each.model_dump(mode="json") for each in imported(SAMPLE).design.nodes.pools]
     more = pools[0] | {"name": "gpu", "instance_types": ["g5.xlarge"], "ssh": False}
@@ -305,7 +305,7 @@ def test_a_new_pool_stands_on_the_ground_of_the_template() -> None:
     assert group["Properties"]["Version"] == {"Ref": "KubernetesVersion"}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_pool_that_goes_takes_its_group_with_it() -> None:
     pools = [each.model_dump(mode="json") for each in imported(SAMPLE).design.nodes.pools]
     found = parsed(back(SAMPLE, {"nodes.pools": pools[:1]}))["Resources"]
@@ -316,7 +316,7 @@ def test_a_pool_that_goes_takes_its_group_with_it() -> None:
 AL2 = SAMPLE.replace("AmiType: BOTTLEROCKET_ARM_64", "AmiType: AL2_ARM_64")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_machines_leave_amazon_linux_2_by_one_word() -> None:
     """The new image asks for tokens by itself: the template says nothing about them either way."""
     assert imported(AL2).design.nodes.pools[1].image_family == "al2"
@@ -345,7 +345,7 @@ def test_load_balancers_stand_where_there_are_subnets_for_them() -> None:
     assert found.load_balancing.scheme == "internal"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_advice_on_pod_metrics_without_stated_autoscaling() -> None:
     assert not imported(SAMPLE).design.autoscaling.hpa
     assert imported(back(SAMPLE, {"addons.metrics_server": True})).design.autoscaling.hpa
@@ -403,7 +403,7 @@ CHANGES: tuple[dict[str, Any], ...] = (
 )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("changes", CHANGES, ids=lambda each: next(iter(each)))
 def test_the_edited_template_says_what_was_asked_for(changes: dict[str, Any]) -> None:
     """And nothing else than before, with every reference in place."""

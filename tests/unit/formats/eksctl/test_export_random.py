@@ -155,6 +155,7 @@ def grouped(design: Design) -> list[NodePool]:
     return [pool for pool in design.nodes.pools if pool.kind not in apart]
 
 
+@pytest.mark.long
 @given(designs())
 def test_files_read_back_as_they_were_meant(design: Design) -> None:
     tree, further = build_documents(design, CATALOG)
@@ -184,6 +185,7 @@ def test_totals_of_the_pools_are_kept(design: Design) -> None:
             assert sum(g[field] for g in found) == sum(getattr(pool, total) for pool in pools)
 
 
+@pytest.mark.long
 @given(designs())
 def test_names_are_distinct_and_groups_have_zones_of_their_pools(design: Design) -> None:
     found = all_groups(design)
@@ -194,6 +196,7 @@ def test_names_are_distinct_and_groups_have_zones_of_their_pools(design: Design)
     assert used <= set(written(design)["availabilityZones"])
 
 
+@pytest.mark.long
 @given(designs())
 def test_traps_are_stepped_around(design: Design) -> None:
     found = written(design)
@@ -213,6 +216,7 @@ def test_traps_are_stepped_around(design: Design) -> None:
         assert found["metadata"]["tags"]["karpenter.sh/discovery"] == design.name
 
 
+@pytest.mark.long
 @given(designs())
 def test_every_group_is_one_a_node_can_join(design: Design) -> None:
     private = written(design).get("privateCluster", {}).get("enabled", False)

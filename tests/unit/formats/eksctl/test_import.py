@@ -323,7 +323,7 @@ def test_an_export_comes_back(preset: str) -> None:
     assert [each.place for each in imported.of(ValueOrigin.NOT_UNDERSTOOD)] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @settings(suppress_health_check=list(HealthCheck))
 @given(designs())
 def test_any_export_comes_back(design: Design) -> None:
@@ -463,7 +463,7 @@ def test_all_logs_stay_one_word() -> None:
 # --- any input -----------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @settings(suppress_health_check=list(HealthCheck))
 @given(st.integers(0, 10_000))
 def test_any_config_is_a_design_or_a_clear_error(seed: int) -> None:

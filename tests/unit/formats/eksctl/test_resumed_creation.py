@@ -7,7 +7,7 @@ from tests.support.applied_folders import AppliedFolder
 from tests.support.exported_folders import answer_preset
 from tests.support.formatters import reformat_folder
 
-pytestmark = [pytest.mark.slow, pytest.mark.needs("kubectl")]
+pytestmark = [pytest.mark.long, pytest.mark.needs("kubectl")]
 
 BASTION = {"control_plane.endpoint.public": False, "control_plane.private_path": "bastion"}
 MIRROR = {"security.image_registry": "111122223333.dkr.ecr.eu-central-1.amazonaws.com"}
@@ -24,7 +24,6 @@ SHAPES = {
 }
 
 
-@pytest.mark.long(except_for={"shape": ["late node groups", "a second config"]})
 @pytest.mark.parametrize("shape", SHAPES)
 def test_a_creation_that_fails_early_is_completed_also_from_reformatted_files(tmp_path, shape):
     folder = AppliedFolder(tmp_path, "eksctl", answer_preset(*SHAPES[shape]))

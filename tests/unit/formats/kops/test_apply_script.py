@@ -67,6 +67,7 @@ def test_a_blocked_drain_keeps_the_node_and_the_next_run_resumes(tmp_path):
     assert cluster.running_groups[protected]["machineType"] == "m7i.4xlarge"
 
 
+@pytest.mark.long
 def test_a_lost_key_is_not_replaced_by_a_second_one(tmp_path):
     folder = create(tmp_path, {"security.secrets_encryption": False})
     folder.edit({"security.secrets_encryption": True})
@@ -76,6 +77,7 @@ def test_a_lost_key_is_not_replaced_by_a_second_one(tmp_path):
     assert (run.code, run.find("create secret")) == (1, [])
 
 
+@pytest.mark.long
 def test_a_creation_asks_for_the_ssh_key_and_resumes_on_a_connected_host(tmp_path):
     folder = export_kops(tmp_path, INTERNAL_API | {"security.ssh_cidrs": ["10.1.0.0/24"]})
     assert "Set SSH_PUBLIC_KEY" in folder.run("./apply.sh --create --yes").output
@@ -88,6 +90,7 @@ def test_a_creation_asks_for_the_ssh_key_and_resumes_on_a_connected_host(tmp_pat
     assert not folder.apply().find("kops create")
 
 
+@pytest.mark.long
 def test_the_gateway_crds_do_not_block_an_edit_that_restores_access(tmp_path):
     folder = create(tmp_path)
     folder.edit({"load_balancing.ingress": "gateway-api-cilium"})

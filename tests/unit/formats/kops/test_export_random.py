@@ -129,11 +129,13 @@ def scaling_pools(design: Design) -> list[NodePool]:
     ]
 
 
+@pytest.mark.long
 @given(designs())
 def test_file_reads_back_as_it_was_meant(design: Design) -> None:
     assert documents(export("kops", design, CATALOG).text) == written(design)
 
 
+@pytest.mark.long
 @given(designs())
 def test_every_key_is_one_kops_knows(design: Design) -> None:
     assert strangers(written(design)) == []
@@ -164,6 +166,7 @@ def test_names_are_distinct_and_subnets_exist(design: Design) -> None:
         assert len({subnets[name]["type"] for name in group["subnets"]}) == 1
 
 
+@pytest.mark.long
 @given(designs())
 def test_totals_of_the_pools_are_kept(design: Design) -> None:
     workers = groups(written(design), "Node").values()
@@ -180,6 +183,7 @@ def test_totals_of_the_pools_are_kept(design: Design) -> None:
         assert base <= group["maxSize"]
 
 
+@pytest.mark.long
 @given(designs())
 def test_workers_stand_in_the_zones_of_their_pools(design: Design) -> None:
     found = written(design)
@@ -188,6 +192,7 @@ def test_workers_stand_in_the_zones_of_their_pools(design: Design) -> None:
     assert used <= {zone for pool in scaling_pools(design) for zone in pool_zones(pool, design)}
 
 
+@pytest.mark.long
 @given(designs())
 def test_traps_are_stepped_around(design: Design) -> None:
     found = written(design)

@@ -716,7 +716,7 @@ def test_other_objects_in_the_file_are_add_ons() -> None:
     assert (3,) in [each.place for each in found.of(ValueOrigin.NOT_UNDERSTOOD)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_fleet_is_read_whole_or_refused_at_the_line_that_is_too_much() -> None:
     more = tuple(group(f"pool-{i}", maxSize=i + 3) for i in range(MAX_POOLS))
     assert len(imported(more=more[1:]).design.nodes.pools) == MAX_POOLS

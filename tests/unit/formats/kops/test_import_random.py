@@ -37,7 +37,7 @@ def imported(text: str) -> Design:
     return design.model_copy(update={"origin": design.origin.model_copy(update={"gaps": gaps})})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(designs())
 def test_what_is_read_is_written_and_read_again(design: Design) -> None:
     once = imported(export("kops", design, CATALOG).text)
@@ -55,7 +55,7 @@ def test_a_rejected_instance_type_that_a_mixed_policy_repeats_is_one_finding_and
     assert result.design.origin.gaps == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(designs())
 def test_what_kops_expresses_comes_back(design: Design) -> None:
     exported = export("kops", design, CATALOG)
@@ -70,7 +70,7 @@ def test_what_kops_expresses_comes_back(design: Design) -> None:
     assert lossy or before == after
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(designs())
 def test_an_export_of_an_import_is_the_file(design: Design) -> None:
     text = export("kops", design, CATALOG).text
@@ -98,7 +98,7 @@ _CHANGES = st.fixed_dictionaries(
 )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @given(designs(), _CHANGES)
 def test_a_change_of_the_design_is_the_change_of_the_file(
     design: Design, changes: dict[str, object]

@@ -404,7 +404,7 @@ def test_the_bucket_with_keys_of_service_accounts_is_created() -> None:
     assert "publish_bucket" not in without["prepare.sh"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_vpc_is_the_named_one_or_looked_up() -> None:
     stated = exported("ha-kops", {"network.vpc_id": "vpc-0abc"})
     assert "look_up VPC_ID echo vpc-0abc" in read_install_script(stated)

@@ -52,6 +52,7 @@ def joins(found: Export) -> list[dict[str, Any]]:
     return [document for text in texts for document in yaml.safe_load_all(text)]
 
 
+@pytest.mark.long
 @given(designs())
 def test_files_read_back_as_they_were_meant(design: Design) -> None:
     main, further = build_documents(design, CATALOG)
@@ -93,6 +94,7 @@ def test_ranges_do_what_kubeadm_asks(design: Design) -> None:
         assert pods.prefixlen <= mask <= pods.prefixlen + 16
 
 
+@pytest.mark.long
 @given(st.dictionaries(TEXTS, TEXTS, max_size=4), TEXTS, TEXTS)
 def test_hostile_texts_stay_texts(labels: dict[str, str], title: str, note: str) -> None:
     assume(len(title) <= 200)

@@ -152,7 +152,7 @@ def test_an_old_cluster_states_less(imported: ReadWorld) -> None:
     assert found.design.observability.log_retention_days is None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("stated", "tool", "reason"),
     [
@@ -226,7 +226,7 @@ def test_people_and_pods(imported: ReadWorld) -> None:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_issuer_that_iam_does_not_trust(imported: ReadWorld) -> None:
     found = imported(World(trusted=["arn:aws:iam::1:oidc-provider/oidc.example.com/id/ABCD"]))
     assert said(found, "identity.irsa")[:2] == (ValueOrigin.DEFAULTED, False)
@@ -292,7 +292,7 @@ def test_subnets_of_others_in_the_vpc_are_left_out(imported: ReadWorld) -> None:
     assert {each.id for each in imported(world).design.network.subnets} == set(PRIVATE)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("targets", "mode", "reason"),
     [
@@ -380,7 +380,7 @@ def test_what_an_auto_scaling_group_says_of_its_node_group(imported: ReadWorld) 
     assert (pool.az_rebalance, pool.warm_pool) == (False, 2)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_spot_group_behind_the_cluster(imported: ReadWorld) -> None:
     world = World()
     world.node_groups = [node_group(capacityType="SPOT", version="1.34")]
@@ -388,7 +388,7 @@ def test_a_spot_group_behind_the_cluster(imported: ReadWorld) -> None:
     assert (pool.spot_percent, pool.kubernetes_version) == (100, "1.34")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_groups_that_are_one_pool_in_three_zones(imported: ReadWorld) -> None:
     """As exported: one group in each zone, sizes dealt out."""
     world = World(scaling_groups=[], templates={})
@@ -420,14 +420,14 @@ def zonal(sizes: dict[str, tuple[int, int, int]]) -> World:
     return world
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_what_an_autoscaler_did_does_not_part_a_pool(imported: ReadWorld) -> None:
     found = imported(zonal({"a": (1, 1, 4), "b": (1, 4, 4), "c": (1, 2, 4)}))
     (pool,) = found.design.nodes.pools
     assert (pool.name, pool.min, pool.desired, pool.max) == ("web", 3, 7, 12)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_groups_with_their_own_bounds_stay_apart(imported: ReadWorld) -> None:
     found = imported(zonal({"a": (1, 1, 4), "b": (1, 4, 9), "c": (1, 2, 4)}))
     pools = found.design.nodes.pools
@@ -475,7 +475,7 @@ def test_a_volume_on_another_device_is_not_the_root_volume(imported: ReadWorld) 
     assert imported(world).design.nodes.pools[0].root.size_gib == 20
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_group_whose_template_is_gone(imported: ReadWorld, running: AwsServices) -> None:
     running.fail(error("InvalidLaunchTemplateId.NotFound"), of("DescribeLaunchTemplateVersions"))
     found = imported(World())
@@ -500,7 +500,7 @@ def test_image_families(imported: ReadWorld, kind: str, family: str, os: str) ->
     assert (pool.image_family, pool.os) == (family, os)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_imds_where_the_template_is_silent(imported: ReadWorld) -> None:
     """Amazon Linux 2023 requires IMDSv2. Amazon Linux 2 leaves it to the account's defaults."""
     for kind, origin, tokens in (
@@ -550,7 +550,7 @@ def machine(number: int, key: str, pool: str, kind: str, *, spot: bool = False) 
     } | ({"InstanceLifecycle": "spot"} if spot else {})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_machines_of_karpenter_are_pools(imported: ReadWorld) -> None:
     key = "karpenter.sh/nodepool"
     world = World()
@@ -569,7 +569,7 @@ def test_machines_of_karpenter_are_pools(imported: ReadWorld) -> None:
     assert found.design.autoscaling.engine == "karpenter"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_auto_mode(imported: ReadWorld) -> None:
     world = World(node_groups=[], scaling_groups=[], load_balancers=[])
     world.cluster["computeConfig"] = {"enabled": True, "nodePools": ["general-purpose", "system"]}
@@ -587,7 +587,7 @@ def test_auto_mode(imported: ReadWorld) -> None:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_auto_mode_at_rest(imported: ReadWorld) -> None:
     world = World(node_groups=[], scaling_groups=[])
     world.cluster["computeConfig"] = {"enabled": True, "nodePools": ["general-purpose"]}
@@ -595,7 +595,7 @@ def test_auto_mode_at_rest(imported: ReadWorld) -> None:
     assert (pool.kind, pool.desired) == ("auto-mode", 0)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_what_scales_nodes_is_inferred_from_its_rights_or_its_room(imported: ReadWorld) -> None:
     assert imported(World()).design.autoscaling.engine == "cluster-autoscaler"
     world = World(associations=[])
@@ -623,7 +623,7 @@ def test_addons_and_their_values(imported: ReadWorld) -> None:
     assert not design.storage.efs
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_metrics_server_of_a_chart_is_not_missed(imported: ReadWorld) -> None:
     """AWS shows no charts: what it cannot show must not end in an error."""
     assert "addons.metrics_server" in imported(World()).design.origin.assumed
@@ -722,7 +722,7 @@ def test_the_spot_count_of_running_nodes_survives_rounding(imported: ReadWorld) 
 # The same facts as in configuration files
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_spot_is_read_from_a_launch_template(imported: ReadWorld) -> None:
     world = World(node_groups=[], scaling_groups=[scaling_group("batch", None)])
     market = {"MarketType": "spot"}
@@ -730,7 +730,7 @@ def test_spot_is_read_from_a_launch_template(imported: ReadWorld) -> None:
     assert imported(world).design.nodes.pools[0].spot_percent == 100
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_launch_configuration_is_read_without_its_user_data(imported: ReadWorld) -> None:
     result = imported(add_launch_configuration(World(), SpotPrice="0.5"))
     pool = result.design.nodes.pools[1]
@@ -742,7 +742,7 @@ def test_launch_configuration_is_read_without_its_user_data(imported: ReadWorld)
     assert "c2VjcmV0" not in repr(result)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_instances_show_the_type_of_a_deleted_launch_configuration(imported: ReadWorld) -> None:
     world = add_launch_configuration(World())
     world.launch_configurations.clear()
@@ -751,7 +751,7 @@ def test_instances_show_the_type_of_a_deleted_launch_configuration(imported: Rea
     assert "nodes.pools[legacy].spot_percent" in design.origin.assumed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("source_groups", [[], ["sg-0123456789abcdef2"]])
 def test_ssh_is_open_only_without_source_groups(
     imported: ReadWorld, source_groups: list[str]
@@ -761,7 +761,7 @@ def test_ssh_is_open_only_without_source_groups(
     assert ("SEC-007" in fired) is not bool(source_groups)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_rules_check_the_declared_resources(imported: ReadWorld) -> None:
     group = node_group(instanceTypes=["g5.xlarge"], amiType="AL2023_x86_64_STANDARD")
     world = World(node_groups=[group], addons=[addon("kube-proxy", "v1.30.0-eksbuild.1")])
@@ -769,7 +769,7 @@ def test_rules_check_the_declared_resources(imported: ReadWorld) -> None:
     assert {"NODE-091", "UPG-030", "IAM-032"} <= fired
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_template_that_eks_generated_is_not_the_users(imported: ReadWorld) -> None:
     generated = template(ImageId="ami-0a1b", IamInstanceProfile={"Name": "eks-1234"})
     result = imported(World(templates={"lt-eks-web-1234": generated}))
@@ -777,7 +777,7 @@ def test_template_that_eks_generated_is_not_the_users(imported: ReadWorld) -> No
     assert list_rules(result)[0].isdisjoint({"NODE-092", "NODE-093", "NODE-094", "NODE-097"})
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_rules_about_roles_helm_values_and_user_data_are_not_evaluated(imported: ReadWorld) -> None:
     world = World(addons=[addon("vpc-cni", "v1.21.1-eksbuild.1")])
     result = imported(world)
@@ -786,7 +786,7 @@ def test_rules_about_roles_helm_values_and_user_data_are_not_evaluated(imported:
     assert saved.origin.assumed == result.design.origin.assumed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("release", "is_old"),
     [
@@ -801,7 +801,7 @@ def test_old_ami_release_is_reported(imported: ReadWorld, release: str, is_old: 
     assert ("NODE-122" in fired) is is_old
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_subnets_tagged_for_the_cni_are_pod_subnets(imported: ReadWorld) -> None:
     world = World()
     tagged = {"CidrBlock": "10.42.64.0/18", "Tags": tags(**{"kubernetes.io/role/cni": "1"})}
@@ -812,7 +812,7 @@ def test_subnets_tagged_for_the_cni_are_pod_subnets(imported: ReadWorld) -> None
     assert "subnet-0f" not in {subnet.id for subnet in network.subnets}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("target", [{"GatewayId": "vpce-1"}, {"CoreNetworkArn": "arn:aws:wan"}])
 def test_firewall_and_cloud_wan_routes_are_egress(imported: ReadWorld, target: dict) -> None:
     world = World()

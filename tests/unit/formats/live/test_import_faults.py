@@ -80,7 +80,7 @@ def service(name: str) -> aws.When:
 # Nothing but reading
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_call_reads_and_is_in_the_policy(server: AwsServices) -> None:
     world = add_launch_configuration(World())
     balancer = {"LoadBalancerName": "old", "VPCId": world.cluster["resourcesVpcConfig"]["vpcId"]}
@@ -235,7 +235,7 @@ def test_no_region_at_all(server: AwsServices) -> None:
     assert server.calls == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_region_of_the_environment(
     server: AwsServices, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -252,7 +252,7 @@ def test_a_cluster_that_is_only_connected(server: AwsServices) -> None:
         ask()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("lacks_routes", [False, True])
 def test_endpoints_count_where_they_are_connected(server: AwsServices, lacks_routes: bool) -> None:
     world = World()
@@ -277,7 +277,7 @@ GUESSED_PRICES = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("key", [key for key in RESOURCE_TYPES if key != "cluster"])
 def test_every_part_may_be_denied(server: AwsServices, key: str) -> None:
     part = RESOURCE_TYPES[key]
@@ -320,7 +320,7 @@ def test_ec2_refuses_in_its_own_words(server: AwsServices) -> None:
     assert [pool.name for pool in found.design.nodes.pools] == ["web"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_cluster_alone(server: AwsServices) -> None:
     """The least that gives a design: the permission to describe the cluster."""
     server.fail(aws.error("AccessDenied", 403), lambda call: call.operation != "DescribeCluster")
@@ -337,7 +337,7 @@ def test_the_cluster_alone(server: AwsServices) -> None:
     assert found.design.nodes.pools == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_without_node_groups_their_auto_scaling_groups_tell(server: AwsServices) -> None:
     server.fail(aws.error("AccessDeniedException", 403), of("ListNodegroups"))
     server.answers["ec2", "DescribeLaunchTemplateVersions"] = {
@@ -374,7 +374,7 @@ def test_nodes_that_could_not_be_read_make_the_cost_a_lower_bound(server: AwsSer
     assert "nodes.pools" in origin.assumed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_addons_that_could_not_be_read_are_assumed(server: AwsServices) -> None:
     server.fail(aws.error("AccessDenied", 403), of("ListAddons"))
     design = ask().design
@@ -437,7 +437,7 @@ def test_a_group_that_is_deleted_meanwhile(server: AwsServices) -> None:
     assert found.design.nodes.pools == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_load_balancer_that_is_deleted_meanwhile(server: AwsServices) -> None:
     before = ask().design.load_balancing
     gone = "arn:aws:elasticloadbalancing:eu-central-1:111122223333:loadbalancer/net/gone/0a1"
@@ -456,7 +456,7 @@ def test_a_load_balancer_that_is_deleted_meanwhile(server: AwsServices) -> None:
     assert found.design.load_balancing == before
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_throttling_that_passes_is_waited_for(server: AwsServices) -> None:
     first = iter([True])
     server.fail(aws.error("ThrottlingException", 429), lambda _: next(first, False))

@@ -112,7 +112,7 @@ def change(tree: dict[str, Any], place: tuple[Any, ...], value: Any, *, drop: bo
         node[place[-1]] = value
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @settings(suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(data=st.data())
 def test_no_answer_is_a_stumbling_block(answers: dict[str, Any], data: st.DataObject) -> None:
@@ -128,7 +128,7 @@ def test_no_answer_is_a_stumbling_block(answers: dict[str, Any], data: st.DataOb
     assert read_design(write_design(found.design), "x") == found.design
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @settings(suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(missing=st.sets(st.sampled_from([key for key in RESOURCE_TYPES if key != "cluster"])))
 def test_any_parts_may_be_missing(answers: dict[str, Any], missing: set[str]) -> None:
@@ -151,7 +151,7 @@ def test_any_parts_may_be_missing(answers: dict[str, Any], missing: set[str]) ->
             assert each.place[1] not in missing
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @settings(suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(data=st.data())
 def test_the_order_of_answers_does_not_matter(answers: dict[str, Any], data: st.DataObject) -> None:

@@ -12,7 +12,7 @@ from advisor.formats.import_result import ImportResult, ValueOrigin
 from advisor.formats.live import LiveCluster, read_live
 from tests.support.aws_services import sign_in
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 REGION = "eu-west-1"
 _ROLE = "arn:aws:iam::123456789012:role/x"

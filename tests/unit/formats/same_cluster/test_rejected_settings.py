@@ -175,7 +175,7 @@ def test_accepted_or_unknown_setting(name: str, tmp_path: Path, context: api.Con
     assert _list_errors(_load(ACCEPTED[name], tmp_path, context)) == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_enabling_encryption_keeps_the_key(tmp_path: Path, context: api.Context) -> None:
     rule, text = REJECTED["KMS key, CloudFormation"]
     diff = api.advise(_load(text, tmp_path, context), rule_ids=[rule]).diff

@@ -129,12 +129,14 @@ def _describe_difference(outcome: Outcome, expected: Outcome) -> str:
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", VALID_CLUSTERS)
 def test_cluster_without_faults(name: str, compare: Compare) -> None:
     rules = compare(*VALID_CLUSTERS[name])
     assert rules.keys().isdisjoint(fault.rule for fault in FAULTS.values())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", FAULTS)
 def test_fault(name: str, compare: Compare) -> None:
     cluster, rule, inexpressible = FAULTS[name]
@@ -152,6 +154,7 @@ def _inject_together(sources: set[str]) -> tuple[Cluster, set[str]]:
     return Cluster(**changes), rules
 
 
+@pytest.mark.long
 def test_faults_that_every_source_can_express_together(compare: Compare) -> None:
     cluster, rules = _inject_together({*WRITERS, LIVE})
     assert len(rules) >= 9

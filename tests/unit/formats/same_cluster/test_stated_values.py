@@ -40,7 +40,7 @@ def test_matching_ami_type(tmp_path: Path, context: api.Context) -> None:
     assert "NODE-042" not in _list_rules(_load(text, tmp_path, context))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_fix_writes_a_valid_ami_type(tmp_path: Path, context: api.Context) -> None:
     cluster = _load(write_cloudformation(GRAVITON), tmp_path, context)
     assert (

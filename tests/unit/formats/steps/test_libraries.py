@@ -111,13 +111,13 @@ def test_the_steps_of_the_other_phase_follow_as_else(running):
     assert running.apply() == ("0 2 3", 0)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.needs("shellcheck")
 def test_the_libraries_pass_shellcheck():
     assert not shellcheck_files(FILES, ROOT)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.needs("shellcheck")
 def test_each_kind_of_step_passes_shellcheck(empty):
     steps, notices = (*STEPS, *ASKING), [Notice(REVIEW)]

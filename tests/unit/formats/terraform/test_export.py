@@ -49,7 +49,7 @@ def exported(preset: str, **changes: Any) -> Export:
     return export("terraform", design, CATALOG)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_one_file_holds_what_the_folder_holds() -> None:
     for preset in EKS:
         found = exported(preset)

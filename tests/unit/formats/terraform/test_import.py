@@ -307,7 +307,7 @@ def test_what_only_a_run_knows_is_no_default() -> None:
     assert "TF-008" in {each.finding.rule for each in found.findings}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_exported_root_module_is_the_design_again() -> None:
     for preset in ("eks-standard", "eks-private", "spot-saver"):
         design = load(preset)

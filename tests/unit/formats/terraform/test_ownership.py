@@ -32,7 +32,7 @@ def test_the_backend_and_the_variables_belong_to_the_user_in_every_region():
         assert 'backend "' not in files[f"{folder}terraform.tf"].text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_files_that_are_written_once_do_not_depend_on_the_design():
     other = {"name": "shop", "control_plane.deletion_protection": False}
     first, second = list_files("eks-standard", STANDBY), list_files("eks-private", other)

@@ -124,7 +124,7 @@ def test_only_a_change_needs_k8s_advisor():
     assert (run.code, "The plan is not checked" in run.output) == (0, True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_chosen_size_is_applied_once(tmp_path):
     folder = AppliedFolder(tmp_path, "terraform", answer_preset("eks-standard"))
     folder.apply("--create")

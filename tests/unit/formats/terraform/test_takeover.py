@@ -64,7 +64,7 @@ def list_changed_lines(exported):
     return [f"{sign}{' '.join(text.split())}" for sign, text in lines]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_resource_is_imported_and_nothing_is_installed(import_live):
     exported = take_over(import_live())
     declared = re.findall(r'(?m)^resource "(\w+)" "(\w+)"', exported.text)
@@ -80,7 +80,7 @@ def test_every_resource_is_imported_and_nothing_is_installed(import_live):
     assert {each.state for each in exported.coverage} == {State.EXPRESSED, State.INFORMS_ONLY}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_saved_design_gives_the_same_export(import_live):
     design = import_live()
     assert take_over(read_design(write_design(design), "saved")) == take_over(design)
@@ -97,14 +97,14 @@ def test_secrets_are_not_stored(import_live):
     assert template()["UserData"] not in stored
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_only_the_older_group_is_pinned(import_live):
     groups = [node_group("old", version="1.34"), node_group(), node_group("own", amiType="CUSTOM")]
     text = read_file(take_over(import_live(node_groups=groups)), "nodes.tf")
     assert re.findall(r" version = (\S+)", text) == ['"1.34"', "aws_eks_cluster.this.version"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_names_that_a_design_cannot_hold_are_kept(import_live):
     groups = [node_group("Batch_Jobs"), node_group("batch-jobs", labels={"for": "${x}"})]
     exported = take_over(import_live(cluster=cluster("Shop_EU"), node_groups=groups))
@@ -114,7 +114,7 @@ def test_names_that_a_design_cannot_hold_are_kept(import_live):
     assert '{ "for" = "$${x}" }' in exported.text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_oidc_provider_of_another_cluster_is_not_imported(import_live):
     other = f"arn:aws:iam::{ACCOUNT}:oidc-provider/token.actions.githubusercontent.com"
     imports = read_file(take_over(import_live(trusted=[other, *World().trusted])), "imports.tf")
@@ -122,7 +122,7 @@ def test_oidc_provider_of_another_cluster_is_not_imported(import_live):
     assert other not in imports
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_readme_names_what_stays_outside(import_live, server):
     server.fail(error("AccessDeniedException", 403), of("ListAddons"))
     design = import_live(
@@ -133,7 +133,7 @@ def test_readme_names_what_stays_outside(import_live, server):
     assert "What the import could not read: add-ons." in header
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_design_changes_are_a_separate_patch(import_live):
     design = import_live()
     changes = {
@@ -155,7 +155,7 @@ def test_design_changes_are_a_separate_patch(import_live):
     assert commands.index("tofu apply plan") < commands.index("patch -p1 -i improvements.patch")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_size_is_split_across_the_groups_of_each_zone(import_live):
     groups = [node_group(f"web-{REGION}{zone}", subnets=[subnet_id(zone)]) for zone in "ab"]
     exported = take_over(import_live(node_groups=groups), {f"{WEB}.max": 21})
@@ -163,7 +163,7 @@ def test_size_is_split_across_the_groups_of_each_zone(import_live):
     assert added == ["+max_size = 11", "+max_size = 10"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_changes_that_are_not_exported_are_named(import_live):
     design = import_live(node_groups=[node_group(), node_group("jobs")])
     changes = {
@@ -179,7 +179,7 @@ def test_changes_that_are_not_exported_are_named(import_live):
     assert (exported.apart, exported.files) == (take_over(design).apart, ())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_restricted_ssh_access_is_not_reported_as_open(import_live):
     def list_findings(access):
         text = take_over(import_live(node_groups=[node_group(remoteAccess=access)])).text

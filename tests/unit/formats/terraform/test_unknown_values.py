@@ -98,7 +98,7 @@ def list_errors(evaluation):
     return {each.rule for each in evaluation.findings.fired if each.severity is Severity.ERROR}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("name", ROOTS)
 def test_unset_variable_adds_no_error_and_changes_no_unmarked_fact(name):
     before = evaluate_root(ROOTS[name])

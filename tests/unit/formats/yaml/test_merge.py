@@ -327,7 +327,7 @@ def test_plain_files_take_every_edit(
     assert parse_documents(found, name="x").documents[0] == before[0] | wanted
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_edits_of_many_documents_take_little_time() -> None:
     text = "---\n".join(f"kind: Group\nmetadata: {{name: g{i}}}\nsize: 1\n" for i in range(3000))
     changes = [DocumentEdit(EditOperation.SET, (i, "size"), 2) for i in range(3000)]

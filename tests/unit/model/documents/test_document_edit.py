@@ -59,7 +59,7 @@ CHANGES: dict[str, st.SearchStrategy[Any]] = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("preset", ["2018-kops", "eks-standard"])
 @given(changes=st.fixed_dictionaries({}, optional=CHANGES))
 def test_every_edit_reads_back_as_the_changed_design(preset: str, changes: dict[str, Any]) -> None:

@@ -59,7 +59,7 @@ def test_pods_per_core_lets_a_large_type_keep_its_pod_limit_beside_small_ones():
     assert (ignoring.min_vcpus, ignoring.pods_per_core) == (16, None)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_node_has_at_most_a_quarter_of_the_capacity_outside_production_too():
     design = api.propose(
         pods=40, vcpus=80, memory_gib=160, hours_per_week=30, environment="development"

@@ -126,7 +126,7 @@ def test_the_help_and_the_readme_say_what_defragments(target, changes, question,
     assert text in next(each.text for each in files if each.name == "README.md")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_proposal_follows_the_database_size():
     design, context = propose({"pods": 100, "tool": "kops"}).recommended, get_context()
     session = Session(design, context.evaluate, rules=context.rules, keeps_answers=True)

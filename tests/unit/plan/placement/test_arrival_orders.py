@@ -39,7 +39,7 @@ def simulate(design):
     return simulate_design(design, bundled(), lose_zone=True, orders=CONFIRMING_ORDERS)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_random_orders_reject_a_size_that_the_fixed_orders_accept():
     lucky = grow_until_scheduled(build_design(SHAPES), bundled())
     assert simulate_design(lucky, bundled(), lose_zone=True).fits
@@ -48,7 +48,7 @@ def test_random_orders_reject_a_size_that_the_fixed_orders_accept():
     assert (confirmed.fits, confirmed.random_orders) == (True, CONFIRMING_ORDERS)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_large_workload_gets_fewer_orders():
     many = [{"name": "web", "replicas": 2_000, "cpu_millicores": 100, "memory_mib": 128}]
     design = grow_until_scheduled(build_design(many), bundled())

@@ -27,8 +27,7 @@ def iter_alternatives(design):
                 )
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"preset": ["ha-kops", "eks-auto", "spot-saver"]})
+@pytest.mark.long
 @pytest.mark.parametrize("preset", presets.names())
 def test_giving_the_first_answer_again_restores_the_design(preset):
     design = presets.load(preset)

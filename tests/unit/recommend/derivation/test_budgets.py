@@ -43,8 +43,7 @@ def get_total(row):
     return row.evaluation.bill.total
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"seed": [0]})
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(4))
 def test_a_higher_budget_is_met_if_a_lower_one_is_and_the_closest_is_the_cheapest_row(seed):
     luck = random.Random(seed)
@@ -66,13 +65,13 @@ def test_a_higher_budget_is_met_if_a_lower_one_is_and_the_closest_is_the_cheapes
     assert all(lower <= higher for lower, higher in pairwise(is_met))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_node_groups_come_before_spot_in_production():
     design = propose({"pods": 400, "region": "us-east-1", "budget_usd": 5_100}).recommended
     assert (design.autoscaling.engine, uses_spot(design)) == ("cluster-autoscaler", False)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_assumed_spare_nodes_go_before_spot_and_the_reason_says_so_first():
     found = propose({"pods": 700, "region": "us-east-1", "budget_usd": 6_000}).proposals
     design, reason = found.recommended.design, found.recommended.reason
@@ -81,7 +80,7 @@ def test_assumed_spare_nodes_go_before_spot_and_the_reason_says_so_first():
     assert "if EC2 lacks capacity" in reason
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("needs", "wish"),
     [
@@ -98,7 +97,7 @@ def test_what_a_budget_may_not_take_is_offered(needs, wish):
     assert {wish, "the spare capacity", "paying without a commitment"} <= result.compromises.keys()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_less_spare_capacity_is_offered_before_a_goal_is_given_up():
     found = propose(TOO_DEAR).proposals
     assert [each.wish for each in found.compromises][:2] == ["the budget", "the spare capacity"]
@@ -106,7 +105,7 @@ def test_less_spare_capacity_is_offered_before_a_goal_is_given_up():
     assert found.compromises[1].proposal.evaluation.scenarios.missed == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_size_that_is_offered_is_the_largest_that_fits():
     suggestions = suggest("development", 20, 200, "eu-central-1")
     (row,) = (row for row in suggestions.designs if row.relaxed == ("the size",))
@@ -116,7 +115,7 @@ def test_the_size_that_is_offered_is_the_largest_that_fits():
     assert not suggest("development", pods + 1, 200, "eu-central-1").proposals.fitting
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_problems_lists_what_reaches_the_budget_first_and_each_fix_does():
     wizard = open_wizard(propose(TOO_DEAR).proposals.closest.design)
     first, *_, problems = iter_problem_lists(wizard, wizard.evaluation.findings, None, SavingsList)
@@ -141,7 +140,7 @@ def test_a_platform_that_was_picked_over_the_closest_design_stays():
     assert wizard.design.control_plane.managed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_typed_cidr_enters_the_derivation_that_the_reason_describes():
     suggestions = suggest("production", 400, 6_100, "eu-central-1", vpc_cidr="10.20.0.0/24")
     first = suggestions.designs[0]
@@ -150,7 +149,7 @@ def test_a_typed_cidr_enters_the_derivation_that_the_reason_describes():
     assert ("Spot" in explain_suggestion(first, suggestions)) == uses_spot(first.evaluation.design)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("order", [1, -1])
 def test_no_budget_leaves_eks_if_an_answer_needs_it(order):
     wizard = open_wizard(propose({"pods": 100}).recommended)
@@ -159,7 +158,7 @@ def test_no_budget_leaves_eks_if_an_answer_needs_it(order):
     assert wizard.design.control_plane.managed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_answer_or_a_fix_about_a_conceded_control_plane_keeps_it():
     design = propose({"pods": 20, "environment": "development", "budget_usd": 230}).recommended
     wizard = open_wizard(design)
@@ -171,7 +170,7 @@ def test_an_answer_or_a_fix_about_a_conceded_control_plane_keeps_it():
     assert not wizard.design.control_plane.managed
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_reason_names_no_concession_that_an_answer_overrules():
     wizard = open_wizard(propose({"pods": 250}).recommended)
     wizard.answer(get_question("autoscaler"), "karpenter")
@@ -180,7 +179,7 @@ def test_the_reason_names_no_concession_that_an_answer_overrules():
     assert not any("node groups" in each for each in concessions)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_two_designs_with_the_same_nodes_say_why_one_holds_fewer_pods():
     needs = {"region": "eu-central-1", "environment": "development", "pods": 20, "budget_usd": 200}
     found = suggest_designs(NewDesignAnswers(needs), get_context().judgement)
@@ -193,7 +192,7 @@ def test_two_designs_with_the_same_nodes_say_why_one_holds_fewer_pods():
     assert explained[0].workload.pods < explained[1].workload.pods
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_size_that_fits_is_shown_before_the_other_offers():
     answers, shown = NewDesignAnswers(TOO_DEAR), []
     found = suggest_designs(answers, get_context().judgement, show_first=shown.append)
@@ -207,7 +206,7 @@ def test_the_size_that_fits_is_shown_before_the_other_offers():
     assert "To get closer to the budget" in explain_suggestion(found.designs[0], found)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("budget", [1150, 1300])
 def test_the_saving_of_an_option_is_not_spent_on_other_nodes(budget):
     design = suggest("production", 100, budget).designs[0].evaluation.design
@@ -216,7 +215,7 @@ def test_the_saving_of_an_option_is_not_spent_on_other_nodes(budget):
     assert row.design.nodes == design.nodes
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_problems_names_the_spot_nodes_that_fitting_again_takes():
     wizard = open_wizard(
         propose({"pods": 60, "region": "us-east-1", "budget_usd": 950}).recommended

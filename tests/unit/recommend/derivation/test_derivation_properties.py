@@ -52,7 +52,7 @@ def open_design(design):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_every_offered_design_and_its_exported_files_meet_every_goal(answers, tmp_path):
     proposals = propose(answers).proposals.fitting
     assert proposals
@@ -93,13 +93,13 @@ def check_exported_files(design, answers, folder):
         assert has_node_pools or minimums[0] >= minimums[1]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_recommended_design_is_final_for_every_question(answers):
     departures = open_design(propose(answers).recommended).list_departures()
     assert [(d.decision.id, d.recommendation.label) for d in departures] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_deriving_a_saved_design_again_changes_nothing(answers):
     for design in propose(answers).designs.values():
         saved = read_design(write_design(design), "saved")
@@ -124,7 +124,7 @@ def draw_edits(seed, answers):
     return [(question, edits[question][1]) for question in chosen], dict(map(edits.get, chosen))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_editing_in_any_order_gives_the_design_of_starting_with_the_answers(answers, seed):
     edits, arguments = draw_edits(seed, answers)
     start, expected = propose(answers).recommended, propose(answers, **arguments).recommended
@@ -135,7 +135,7 @@ def test_editing_in_any_order_gives_the_design_of_starting_with_the_answers(answ
         assert list_differences(wizard.design, expected) == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_architecture_answers_give_the_same_design_in_any_order(answers):
     edits = [("zone-count", 2), ("load-balancer", "nlb"), ("cni", "calico"), ("flow-logs", False)]
     start, results = propose(answers).recommended, []
@@ -152,7 +152,7 @@ def list_differences(design, other):
     return paths.list_changed_fields(remove_record(design), remove_record(other))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_ingress_and_traffic_never_change_the_platform(answers):
     design = propose(answers).recommended
     wizard = open_design(design)
@@ -162,7 +162,7 @@ def test_ingress_and_traffic_never_change_the_platform(answers):
     assert platforms == {summarize(design)["platform"]}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_platform_changes_at_most_once_from_10_to_5000_pods(answers):
     totals = {key: value for key, value in answers.items() if key != "manifests"}
     wizard = open_design(propose(totals, pods=10).recommended)
@@ -178,7 +178,7 @@ def assert_never_much_cheaper(totals):
         assert more >= less * Decimal("0.95"), totals
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_more_load_never_costs_much_less(answers):
     if "manifests" in answers:
         results = [propose(answers, peak_factor=factor) for factor in (1, 2)]
@@ -188,7 +188,7 @@ def test_more_load_never_costs_much_less(answers):
     assert_never_much_cheaper([get_total(result) for result in results])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_higher_level_or_a_further_scenario_never_costs_much_less(answers):
     totals = [
         get_total(propose(answers, zone_capacity=level)) for level in ("wait", "normal", "peak")
@@ -200,13 +200,13 @@ def test_a_higher_level_or_a_further_scenario_never_costs_much_less(answers):
 
 @pytest.mark.parametrize(("fewer", "more"), [({"pods": 2_499}, {"pods": 2_500}),
     ({"pods": 300, "peak_factor": 1.9}, {"pods": 300, "peak_factor": 2})])  # fmt: skip
-@pytest.mark.slow
+@pytest.mark.long
 def test_no_threshold_changes_the_platform(fewer, more):
     smaller, larger = propose(fewer), propose(more)
     assert summarize(smaller.recommended) == summarize(larger.recommended)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_five_questions_lead_to_the_design_of_propose(answers):
     design = propose(answers).recommended
     start = build_answers(
@@ -226,7 +226,7 @@ def test_the_five_questions_lead_to_the_design_of_propose(answers):
 
 
 @pytest.mark.parametrize("pods", [20, 60, 600])
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_same_needs_give_the_same_design_from_presets_with_node_groups_or_karpenter(pods):
     needs = {"pods": pods, "cpu-requests": pods / 5, "memory-requests": pods * 0.4}
     results = []

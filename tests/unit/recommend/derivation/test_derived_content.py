@@ -57,8 +57,7 @@ def test_a_restore_test_is_expected_only_once_one_was_recorded(tool):
         assert "ETCD-005" in list_rules(design, changes)
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"vcpus": [30]})
+@pytest.mark.long
 @pytest.mark.parametrize("vcpus", [12, 30, 120])
 @pytest.mark.parametrize("environment", ["staging", "production"])
 def test_graviton_saves_what_the_answer_saves(environment, vcpus):
@@ -105,7 +104,7 @@ def test_a_plain_answer_replaces_karpenter_only_where_it_cannot_work(question, v
     assert session.design.load_balancing.kind == before.load_balancing.kind
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_advice_on_a_second_region_is_the_choice_of_the_stage():
     context = get_context()
     design = propose({"pods": 30, "availability_percent": 99.99}).recommended

@@ -34,6 +34,7 @@ def test_larger_nodes_are_taken_and_explained(tool):
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize(("vcpus", "errors"), [(100, []), (200, []), (3000, ["NET-008"])])
 def test_the_cheapest_nodes_stay_if_they_fit_or_none_do(vcpus, errors):
     tight = derive("kops", vcpus, SMALL_VPC)
@@ -41,8 +42,7 @@ def test_the_cheapest_nodes_stay_if_they_fit_or_none_do(vcpus, errors):
     assert choose_workers(tight) == choose_workers(derive("kops", vcpus))
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"environment": ["production"]})
+@pytest.mark.long
 @pytest.mark.parametrize("environment", ["production", "staging"])
 @pytest.mark.parametrize("tool", ["kops", "eksctl"])
 def test_every_smaller_workload_fits_too(tool, environment):

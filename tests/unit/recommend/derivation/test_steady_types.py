@@ -45,8 +45,7 @@ def list_types(design):
     return {pool.name: pool.instance_types[0] for pool in design.nodes.pools}
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"region": ["eu-central-1"]})
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("vcpus", "gib", "region"),
     [(0.2, 0.4, "eu-central-1"), (0.5, 2, "us-west-2"), (0.1, 0.25, "ap-northeast-2")],
@@ -74,8 +73,7 @@ def test_an_exact_fit_is_taken_and_says_so():
     assert advice.reason.startswith("At exactly this size, it costs over 10% less than m6a.large")
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_for={"seed": [1, 3]})
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(8))
 def test_no_add_on_answer_changes_a_type(seed, tmp_path):
     design = propose(draw_answers(seed, tmp_path, with_manifests=seed % 4 == 3)).recommended
@@ -87,7 +85,7 @@ def test_no_add_on_answer_changes_a_type(seed, tmp_path):
                 assert list_types(row.design) == list_types(design), (question.id, option.value)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("tool", [None, "kops"])
 def test_the_pods_that_decide_the_type_are_the_same_after_every_add_on_answer(tool):
     design, catalog = propose({"pods": 60, "tool": tool}).recommended, get_context().catalog
@@ -140,7 +138,7 @@ def test_a_stored_design_that_misses_a_goal_and_its_budget_gets_no_spot_nodes():
     assert edited.nodes == stored.nodes
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("environment", ["production", "development"])
 def test_the_reason_names_any_platform_that_clearly_costs_less(environment):
     totals = []

@@ -111,7 +111,7 @@ def list_differences(design, other):
     return paths.list_changed_fields(remove_record(design), remove_record(other))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_shown_change_is_the_real_one_and_no_edit_leaves_too_few_nodes(seed, tmp_path):
     wizard, luck = start_wizard(seed, tmp_path)
     for step in ("answer", "fix", "answer", "undo", "answer", "fix"):
@@ -135,7 +135,7 @@ def test_the_shown_change_is_the_real_one_and_no_edit_leaves_too_few_nodes(seed,
         assert list_differences(wizard.design, settled) == ()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_changing_an_answer_and_changing_it_back_restores_the_design(seed, tmp_path):
     wizard, luck = start_wizard(seed, tmp_path)
     for _ in range(5):
@@ -154,7 +154,7 @@ def open_wizard(design):
     return Session(design, context.evaluate, rules=context.rules, keeps_answers=True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("question_id", "value"),
     [("spot", False), ("autoscaler", "cluster-autoscaler"), ("tool", "kops"), ("zone-count", 2)],
@@ -169,7 +169,7 @@ def test_a_chosen_share_of_spot_is_saved_and_returns(question_id, value):
     assert wizard.design.nodes == before.nodes
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_saving_that_adds_a_node_group_names_only_its_cause():
     wizard = open_wizard(propose({"pods": 50, "environment": "staging"}).recommended)
     (fix,) = (fix for fix in list_fixes(wizard) if fix.values == {"goals.allow_graviton": True})

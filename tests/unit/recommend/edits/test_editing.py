@@ -76,7 +76,7 @@ def test_an_option_that_cannot_be_exported_for_eks_is_refused_without_blaming_ek
         wizard.answer(get_question("cni"), "cilium-eni")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_option_shows_the_change_of_the_total_and_splits_off_the_nodes(wizard):
     tipped = []
     for pods in range(30, 100, 5):

@@ -5,7 +5,7 @@ import pytest
 from advisor.recommend.answers.applying import get_question
 from tests.unit.recommend.test_zones_and_traffic import open_design, recommend
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 
 @pytest.mark.parametrize(

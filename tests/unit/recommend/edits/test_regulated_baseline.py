@@ -80,7 +80,7 @@ def test_the_settings_never_weaken_a_design(changes, field, expected):
     assert build_regulated_patch(change("eks-standard", changes)).get(field) == expected
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "needs",
     [{}, DEVELOPMENT, {"network": "isolated"}, {"tool": "kops"}, {"tool": "kops", **DEVELOPMENT}],
@@ -100,7 +100,7 @@ def test_every_proposal_meets_the_controls_and_the_price_is_the_real_difference(
     assert abs(estimate_regulated_cost(regulated) - difference) < 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_budget_gives_up_no_control():
     needs = {"budget_usd": 200, **DEVELOPMENT}
     assert recommend(**needs).design.network.node_subnets == "public"
@@ -143,7 +143,7 @@ def test_an_answer_that_rules_out_the_waf_stays_and_the_control_is_missed(other)
     assert (design.load_balancing.kind, list_missed(design)) == ("nlb", ["waf"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_stored_design_gets_its_alb_with_the_recommendations():
     session = open_session(answer(presets.load("ha-kops"), PCI, ("flow-logs", False)))
     assert list_missed(session.design) == ["flow-logs", "waf"]

@@ -53,7 +53,7 @@ def test_unknown_nodes_leave_no_ranking_but_exact_savings():
     assert {each.evaluation.bill.unpriced for each in search.savings()} == {now.bill.unpriced}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_unpriced_nodes_lose_to_priced_ones():
     zones = [f"eu-south-2{letter}" for letter in "abc"]
     now = evaluate({"placement.region": "eu-south-2", "placement.zones": zones})

@@ -14,7 +14,7 @@ from advisor.recommend.proposals.proposing import DesignRequirements, propose
 from advisor.rules import Severity
 from tests.unit.explore.test_explore import by
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 LOADS = (60, 5, 20, 130, 400, 1_000, 2_800, 5_000)
 
@@ -24,7 +24,6 @@ def wishes(pods: int, **more: Any) -> DesignRequirements:
     return DesignRequirements(pods, pods * vcpus, pods * memory, "eu-central-1", **more)
 
 
-@pytest.mark.long(except_for={"pods": [5, 400]})
 @pytest.mark.parametrize("pods", LOADS)
 def test_every_proposal_carries_its_load_and_cannot_be_made_cheaper(pods: int) -> None:
     whole = propose(wishes(pods), by())

@@ -91,6 +91,7 @@ def test_the_lists_name_real_fields():
 
 
 @pytest.mark.slow(except_first=True)
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize("tool", ["terraform", "kops", "eksctl"])
 def test_siblings_share_the_platform_and_no_address(tool):
     production, staging, development = family = derive_family(tool)

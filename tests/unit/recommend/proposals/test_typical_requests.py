@@ -56,7 +56,7 @@ def get_assumptions(request: str) -> dict[str, str]:
     return {a.option: a.text for a in list_assumptions(result.requirements, result.proposals)}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("request_name", REQUESTS)
 def test_no_commitment_no_self_managed_nodes_and_no_spot_in_the_safest(request_name: str) -> None:
     designs = answer(request_name).designs
@@ -81,7 +81,7 @@ def test_a_small_development_cluster_gets_one_nat_gateway() -> None:
     assert evaluation.bill.total < 300
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_startup_gets_on_demand_nodes_and_sees_the_graviton_saving() -> None:
     groups = get_recommended_groups("startup").values()
     assert {(pool.architecture, pool.spot_percent) for pool in groups} == {("amd64", 0)}
@@ -102,7 +102,7 @@ def test_estimated_requests_get_general_purpose_instances(request_name: str) -> 
         assert sum(pool.desired for pool in design.nodes.pools) >= 6
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_memory_heavy_workload_is_asked_about_its_largest_pod_and_state() -> None:
     assert get_groups("memory")["workers"].instance_types[0].startswith("r")
     assumptions = get_assumptions("memory")

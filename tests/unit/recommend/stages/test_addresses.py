@@ -136,7 +136,7 @@ def test_overlap_moves_the_service_cidr_of_a_preset_and_nothing_else():
     assert (network.ip_family, network.cni) == ("ipv4", "amazonvpc")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_stored_and_answered_ranges_stay_despite_an_overlap():
     peers = {"peer-ranges": ["172.20.0.0/16", "10.0.0.0/16"]}
     stored = accept("eks-standard", peers)
@@ -151,7 +151,7 @@ def open_proposal():
     return Session(design, context.evaluate, rules=context.rules, keeps_answers=True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_short_range_gets_pod_subnets_until_it_is_large_enough():
     session = open_proposal()
     answer(session, "vpc-range", "10.20.0.0/22")
@@ -167,7 +167,7 @@ def test_short_range_gets_pod_subnets_until_it_is_large_enough():
     assert (network.pod_vpc_cidr, network.custom_networking) == (None, False)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_declined_pod_subnets_lead_to_neither_ipv6_nor_another_cni():
     session = open_proposal()
     answer(session, "vpc-range", "10.20.0.0/23")
@@ -177,7 +177,7 @@ def test_declined_pod_subnets_lead_to_neither_ipv6_nor_another_cni():
     assert [each.recommendation.value for each in advice] == ["ipv4", "amazonvpc", True]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_existing_subnets_decide_the_zones_and_keep_their_egress():
     session = open_proposal()
     answer(session, "vpc", "vpc-1")
@@ -193,7 +193,7 @@ def test_existing_subnets_decide_the_zones_and_keep_their_egress():
     assert session.design.control_plane.api_scheme == "internal"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_allocation_behind_a_transit_gateway_stays_and_is_no_overlap():
     session = open_proposal()
     answer(session, "peer-ranges", ["10.0.0.0/8"])
@@ -204,7 +204,7 @@ def test_allocation_behind_a_transit_gateway_stays_and_is_no_overlap():
     assert "NET-002" not in {each.rule for each in get_context().evaluate(design).findings.fired}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_recommendations_never_open_an_internal_api():
     session = open_proposal()
     answer(session, "tool", "kops")
@@ -212,7 +212,7 @@ def test_recommendations_never_open_an_internal_api():
     assert session.find_best_design().design.control_plane.api_scheme == "internal"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_private_goal_is_missed_in_a_vpc_with_only_public_subnets():
     public = [row for row in EXISTING_SUBNETS["network.subnets"] if row["role"] == "public"]
     session = open_session("eks-standard", EXISTING_SUBNETS | {"network.subnets": public})

@@ -107,7 +107,7 @@ def test_add_ons_leave_every_pod_a_place_after_an_az_outage(pods, vcpus, memory_
     assert simulate_design(design, get_context().catalog, peak=False, lose_zone=True).fits
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_budget_takes_only_the_concessions_that_it_needs_in_order():
     needs = {"pods": 400, "vcpus": 80, "memory_gib": 160}
     ideal = derive(**needs).evaluation.bill.total
@@ -131,7 +131,7 @@ def test_compare_agrees_with_the_recommendation(pods):
     assert proposals.fitting[verdict.winner] is proposals.recommended
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("tool", [None, "kops"])
 def test_no_listed_saving_is_safe_or_breaks_a_goal(tool):
     result = propose({"pods": 60, "spot": False, "tool": tool})

@@ -102,7 +102,7 @@ def test_prefix_delegation_wants_whole_blocks() -> None:
     assert "free /28 blocks" in found["NET-066"].message
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_hundreds_of_groups_are_evaluated_like_a_few() -> None:
     groups = [
         GROUP | {"name": f"web-{i}-x", "minSize": i % 7 + 1, "volumeEncrypted": False}
