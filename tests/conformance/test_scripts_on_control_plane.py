@@ -19,7 +19,7 @@ from tests.support.exported_folders import ANSWERS
 from tests.support.fake_tools.toolbox import ScriptRun
 from tests.support.script_cluster.cluster import ScriptCluster, run_script_cluster
 
-pytestmark = [pytest.mark.conformance, pytest.mark.long]
+pytestmark = pytest.mark.conformance
 
 INSTALL = "addons/install.sh"
 PROGRAMS = (
@@ -63,12 +63,14 @@ def test_the_recommended_folder_is_small(tmp_path: Path, tool: str | None, targe
     assert files[tmp_path / "README.md"].count("Your team provides") == 1
 
 
+@pytest.mark.long(except_first=True)  # no other case in CI uninstalls an add-on
 @pytest.mark.needs(*PROGRAMS)
 @pytest.mark.parametrize("tool", ["eksctl", "kops"])
 def test_the_recommended_design_installs_changes_and_tears_down(tmp_path: Path, tool: str) -> None:
     walk_through(tmp_path, propose(tool).recommended)
 
 
+@pytest.mark.long
 @pytest.mark.needs(*PROGRAMS)
 def test_every_offered_design_installs_changes_and_tears_down(tmp_path: Path) -> None:
     for number, proposal in enumerate(propose(None).proposals.fitting):

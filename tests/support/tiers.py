@@ -61,6 +61,8 @@ def pytest_pycollect_makeitem():
     return cases
 
 
+# syrupy must see all cases first, or it takes the snapshots of the other tiers for unused.
+@pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     selected, left_out = [], []
     for item in items:
