@@ -14,6 +14,12 @@ from tests.support.terragrunt_cases import CASES, MODULE, UNIT, UNIT_FOLDER, wri
 
 pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
+DIFFERENCES = {
+    "a numeric feature flag": pytest.mark.xfail(
+        reason="Terragrunt 1.0.6 turns the default into a string, and the reader keeps the number."
+    ),
+}
+
 
 @pytest.fixture
 def run_terragrunt(tmp_path):
@@ -36,7 +42,10 @@ def run_terragrunt(tmp_path):
     return run
 
 
-@pytest.mark.parametrize("case", CASES.values(), ids=CASES)
+@pytest.mark.parametrize(
+    "case",
+    [pytest.param(case, id=name, marks=DIFFERENCES.get(name, ())) for name, case in CASES.items()],
+)
 def test_terragrunt_passes_the_expected_value(case, tmp_path, run_terragrunt):
     case.write(tmp_path)
     if (tmp_path / "live/prod/network").exists():

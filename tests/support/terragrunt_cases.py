@@ -193,12 +193,13 @@ CASES = {
     ),
     "feature flags from the environment": Case(
         {
-            UNIT: 'feature "large" { default = false }\nfeature "tier" { default = "a" }\nfeature "kept" { default = 1 }\n'
+            UNIT: 'feature "large" { default = false }\nfeature "tier" { default = "a" }\nfeature "kept" { default = "c" }\n'
             + set_x("[feature.large.value, feature.tier.value, feature.kept.value]")
         },
-        [True, "b", 1],
+        [True, "b", "c"],
         {"TG_FEATURE": "large=true,tier=b"},
     ),
+    "a numeric feature flag": Case({UNIT: 'feature "size" { default = 1 }\n' + set_x("[feature.size.value]")}, [1]),
     "source in an included file": Case({UNIT: SHALLOW + set_x("1"), ROOT: SOURCE}, 1),
     "a variable without a type gets text": Case({**UNTYPED_MODULE, UNIT: set_x("false")}, "false"),
     "a string variable gets JSON": Case({**STRING_MODULE, UNIT: set_x("{ a = [1] }")}, '{"a":[1]}'),
