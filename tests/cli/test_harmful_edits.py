@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.existing_clusters import EKSCTL, EKSCTL_DATABASE, TERRAFORM
+from tests.support.step_scripts import find_scripts
 from tests.support.terraform_roots import PUBLIC_MODULES
 
 pytestmark = pytest.mark.slow
@@ -133,22 +134,37 @@ def test_an_upgrade_says_when_a_group_with_local_disks_follows_the_cluster(run):
     assert "applying a step replaces its nodes" in step["risks"][0]
 
 
-@pytest.mark.parametrize("version", ["1.29", "1.34"])
-def test_kops_rolls_only_the_groups_without_local_disks(run, version):
+def plan_kops_upgrade(run, version, database_type):
+    """Return the name of a worker group, and the commands for the next minor version."""
     text = run("export", "kops", "ha-kops").out
     worker = next(part for part in text.split("\n---\n") if "role: Node" in part)
     name = re.search(r"(?m)^  name: (\S+)", worker)[1]
-    database = re.sub(r"machineType: \S+", "machineType: i4i.2xlarge", worker).replace(name, "db")
+    database = re.sub(r"machineType: \S+", f"machineType: {database_type}", worker)
+    database = database.replace(name, "db")
     database = re.sub(r"(?m)^  mixedInstancesPolicy:\n(    .*\n)*", "", database)
     text = re.sub(r"kubernetesVersion: \S+", f"kubernetesVersion: {version}.0", text)
     Path("shop.yaml").write_text(f"{text}---\n{database}\n")
     done = run("upgrade", "shop.yaml", "--format", "json", "--to", f"1.{int(version[2:]) + 1}")
-    commands = [line for step in json.loads(done.out)["steps"] for line in step["commands"]]
+    return name, [line for step in json.loads(done.out)["steps"] for line in step["commands"]]
+
+
+@pytest.mark.parametrize(("version", "prunes"), [("1.23", False), ("1.29", True)])
+def test_an_upgrade_prunes_last_if_its_kops_has_the_option(run, version, prunes):
+    _, commands = plan_kops_upgrade(run, version, "m5.large")
+    assert [line for line in commands if "--prune" in line] == ([commands[-2]] if prunes else [])
+
+
+@pytest.mark.parametrize("version", ["1.29", "1.34"])
+def test_kops_rolls_only_the_groups_without_local_disks(run, version):
+    name, commands = plan_kops_upgrade(run, version, "i4i.2xlarge")
     rolls = [line for line in commands if re.match("kops (rolling-update|reconcile)", line)]
     assert rolls
     assert all("--instance-group" in line and not re.search(r"\bdb\b", line) for line in rolls)
     assert name in rolls[-1]
-    assert not any("--prune" in line.partition("#")[0] for line in commands)
+    assert not any("--prune" in line for line in commands)
+    text = run("upgrade", "-v", "shop.yaml", "--to", f"1.{int(version[2:]) + 1}").out
+    text += "".join(script.read_text() for script in find_scripts(text))
+    assert "--prune" in text, "a remark gives the command for later"
 
 
 @pytest.mark.long

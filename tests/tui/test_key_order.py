@@ -3,7 +3,7 @@
 import pytest
 from textual.events import Key
 
-from advisor.tui.base_app import BaseApp
+from advisor.tui.base_app import BaseApp, Follower
 from tools.wizard_screen import wait_for_screen
 
 
@@ -59,3 +59,21 @@ async def test_a_key_that_defers_nothing_waits_for_no_frame(monkeypatch):
         monkeypatch.setattr(app, "call_after_refresh", lambda *call: requests.append(call))
         await pilot.press("0", "0")
     assert (app.history, requests) == (["0", "0"], [])
+
+
+@pytest.mark.parametrize("queued", ["", "1"], ids=["no key", "a later key"])
+async def test_the_marker_of_a_discarded_key_releases_no_other(monkeypatch, queued):
+    app = DeferringApp()
+    async with app.run_test() as pilot:
+        monkeypatch.setattr(app, "must_hold_key", lambda key: key.key == "1")
+        await pilot.press(*queued, "0")
+        app.post_message(Follower(Key("2", "2"), rounds=1, frames=1))
+        await wait_for_screen(pilot)
+    assert app.history == ([] if queued else ["0"])
+
+
+async def test_queued_keys_are_dropped_once_the_app_has_crashed(monkeypatch):
+    monkeypatch.setattr(
+        DeferringApp, "record_frame", lambda app, _: setattr(app, "crash", OSError())
+    )
+    assert await type_ahead("101") == ["1"]
