@@ -443,6 +443,7 @@ async def send_keys(app, keys, *, together):
 async def test_a_queued_key_waits_for_a_late_frame(wizard, monkeypatch, keys) -> None:
     expected = await send_keys(wizard(), keys.split(), together=False)
     monkeypatch.setattr("textual.screen.UPDATE_PERIOD", 0.25)
+    monkeypatch.setattr("advisor.tui.base_app._KEY_TIMEOUT_SECONDS", 600)  # also on a busy host
     assert await send_keys(wizard(), keys.split(), together=True) == expected
 
 

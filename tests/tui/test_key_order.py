@@ -7,6 +7,12 @@ from advisor.tui.base_app import BaseApp, Follower
 from tools.wizard_screen import wait_for_screen
 
 
+@pytest.fixture(autouse=True)
+def disable_key_timeout(monkeypatch):
+    """The timeout would hide a key that is never released, or release one early on a busy host."""
+    monkeypatch.setattr("advisor.tui.base_app._KEY_TIMEOUT_SECONDS", 600)
+
+
 class DeferringApp(BaseApp):
     """A digit asks for that many frames, one after the other. Each key repaints the screen."""
 
