@@ -15,6 +15,7 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.upgrade.eks_commands import EksCommands
+from tests.conformance.test_eks_readmes import MIRROR, VPN
 from tests.support.exported_folders import (
     PRESET_TARGETS,
     ExportedFolder,
@@ -44,6 +45,7 @@ CASES = [
     pytest.param(*case, marks=() if case in ONE_OF_EACH_KIND else pytest.mark.long)
     for case in dict.fromkeys((*ONE_OF_EACH_KIND, *PRESET_TARGETS))
 ]
+FURTHER_ANSWERS = {"eks-private": MIRROR | VPN}
 EVERYTHING = {
     "storage.efs": True,
     "observability.metrics": "managed-prometheus",
@@ -77,7 +79,7 @@ def test_shellcheck_finds_nothing(tmp_path: Path, name: str, target: str) -> Non
 
 @pytest.mark.parametrize(("name", "target"), CASES)
 def test_scripts_run_in_the_order_of_the_readme(tmp_path: Path, name: str, target: str) -> None:
-    folder = ExportedFolder(tmp_path, target, answer_preset(name))
+    folder = ExportedFolder(tmp_path, target, answer_preset(name, FURTHER_ANSWERS.get(name)))
     readme = (folder.path / "README.md").read_text()
     scripts = re.findall(r"(?:^|&& )\./(\S+\.sh)", "\n".join(read_blocks(readme)), re.MULTILINE)
     install = ["preflight.sh", "prepare.sh", INSTALL, "smoke.sh"]
@@ -109,7 +111,7 @@ def test_irsa_roles_and_optional_services_are_looked_up(tmp_path: Path, target: 
 
 @pytest.mark.parametrize(("name", "target"), CASES)
 def test_another_clusters_context_is_refused(tmp_path: Path, name: str, target: str) -> None:
-    folder = ExportedFolder(tmp_path, target, answer_preset(name))
+    folder = ExportedFolder(tmp_path, target, answer_preset(name, FURTHER_ANSWERS.get(name)))
     for script in ((INSTALL,), ("smoke.sh",), ("teardown.sh", "--yes")):
         run = folder.run(*script, FAKE_CLUSTER="other", FAKE_SERVER="https://other.test")
         assert run.code == 1

@@ -175,7 +175,8 @@ class MockEks:
         if kind == "nodegroup":
             self._complete_node_group(resource, self._find(path[:2]))
         elif kind == "accessEntry":
-            resource.setdefault("type", "STANDARD")
+            if resource.setdefault("type", "STANDARD") == "STANDARD":
+                resource.setdefault("username", _generate_username(name))
         elif kind == "addon":
             resource.setdefault("addonVersion", _addon_version(self._find(path[:2])["version"]))
             self._create_addon_associations(resource)
@@ -187,7 +188,11 @@ class MockEks:
         has_entries = config.get("authenticationMode", "CONFIG_MAP") != "CONFIG_MAP"
         if role and has_entries and config.get("bootstrapClusterCreatorAdminPermissions", True):
             entries = ("clusters", cluster["name"], "access-entries")
-            self._resources[entries][role] = {"principalArn": role, "type": "STANDARD"}
+            self._resources[entries][role] = {
+                "principalArn": role,
+                "type": "STANDARD",
+                "username": _generate_username(role),
+            }
             policy = {"policyArn": _CLUSTER_ADMIN, "accessScope": {"type": "cluster"}}
             self._resources[(*entries, role, "access-policies")][_CLUSTER_ADMIN] = policy
 
@@ -260,6 +265,14 @@ def _minor(version: str) -> int:
 
 def _release_version(version: str) -> str:
     return f"{version}.0-20260101"
+
+
+def _generate_username(principal: str) -> str:
+    """Return the username that EKS gives an access entry without one."""
+    if ":role/" not in principal:
+        return principal
+    account = principal.partition(":role/")[0].replace(":iam:", ":sts:")
+    return f"{account}:assumed-role/{principal.rpartition('/')[2]}/{{{{SessionName}}}}"
 
 
 def _addon_version(version: str) -> str:

@@ -5,7 +5,7 @@ call_fake_tool() {
   case " $* " in
     *' - '* | *=/dev/stdin*) IFS= read -r -d '' input || true ;;
   esac
-  for name in ${!KUBECONFIG*} ${!KOPS_*} ${!TF_VAR_*}; do environment+="$name=${!name}"$'\n'; done
+  for name in ${!KUBECONFIG*} ${!KOPS_*} ${!TF_VAR_*}; do environment+="$name=${!name}"$'\x1e'; done
   {
     printf '%s\0' "$PWD" "${AWS_REGION:-}" "$environment" "$input" $# "$@" >&0
     IFS= read -r -d '' code

@@ -174,7 +174,8 @@ class _Handler(socketserver.StreamRequestHandler):
     def handle(self) -> None:
         fields = _read_fields(self.rfile)
         directory, region, exported, piped, count = (next(fields) for _ in range(5))
-        environment = dict(line.partition("=")[::2] for line in exported.splitlines())
+        assignments = exported.split("\x1e")[:-1]  # a value can have several lines
+        environment = dict(assignment.split("=", 1) for assignment in assignments)
         tool, *arguments = (next(fields) for _ in range(int(count)))
         call = Call(arguments, Path(directory), region, piped, self.server.settings, environment)
         self.wfile.write("".join(f"{part}\0" for part in self.server.answer(tool, call)).encode())
