@@ -93,11 +93,9 @@ def review_output(step: Step, why: str) -> Step:
     return replace(step, parts=[*step.parts, Remark(text, Consent.REVIEW, step.command, why)])
 
 
-def explain_step(
-    step: Step, why: str, *, main: Call | None = None, is_warning: bool = False
-) -> Step:
-    """Return ``step`` with a remark about its ``main`` call, by default the last one."""
-    main = main or step.calls[-1]
+def explain_step(step: Step, why: str, *, is_warning: bool = False) -> Step:
+    """Return ``step`` with a remark about its last call."""
+    main = step.calls[-1]
     position = step.parts.index(main)
     explained = explain_call(main, step.command, why, is_warning=is_warning)
     return replace(step, parts=[*step.parts[:position], *explained, *step.parts[position + 1 :]])
