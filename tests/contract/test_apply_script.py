@@ -36,7 +36,7 @@ EDIT = {
     "observability.log_retention_days": 14,
 }
 CONVERGING = re.compile(
-    r"\S+\.sh|kops (replace|update|rolling-update(?!.*--force))"
+    r"\S+\.sh|kops replace|kops (rolling-)?update(?!.*--(admin|cloudonly|force|phase))"
     r"|aws cloudformation deploy.*--no-execute|tofu apply"
 )
 """The calls that compare for themselves."""
