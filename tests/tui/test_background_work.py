@@ -104,9 +104,9 @@ def test_only_a_defect_in_the_previews_is_reported(session, error, notes):
 async def test_options_of_a_design_with_manifests_leave_the_keys_free(wizard, monkeypatch):
     threads, iter_previews = {}, previews.iter_previews
 
-    def record(session, question, cursor):
+    def record(session, question, *positions):
         threads.setdefault(question.key, []).append(threading.current_thread())
-        return iter_previews(session, question, cursor)
+        return iter_previews(session, question, *positions)
 
     monkeypatch.setattr(previews, "iter_previews", record)
     shapes = [{"name": "shop/web", "replicas": 6, "cpu_millicores": 500, "memory_mib": 512}]

@@ -13,6 +13,7 @@ from textual import events
 from advisor import presets
 from advisor.inputs import InputKind, LoadedDesign, open_design
 from advisor.model import paths
+from advisor.session import Session
 from advisor.tui.widgets.question_pane import QuestionPane
 from tools.wizard_screen import wait_for_screen, wait_until_idle
 
@@ -154,6 +155,34 @@ async def test_previews_of_a_question_that_was_just_left_are_dropped(wizard):
             app.post_message(events.Key(key, key if len(key) == 1 else None))
         text = await wait_for_screen(pilot, lambda text: "Recommended  3 nodes" in text)
         assert "Recommended  3 nodes" in text
+
+
+@pytest.mark.slow
+async def test_the_region_question_prices_only_the_rows_in_view(wizard, monkeypatch):
+    priced, seen, preview = set(), set(), Session.preview
+
+    def record(session, decision, value, pool=None):
+        if decision.id == "region":
+            priced.add(value)
+        return preview(session, decision, value, pool)
+
+    async def check_rows():
+        rows = dict(re.findall(r"[○●] (\w+-\w+-\d)(.*)", await wait_until_idle(pilot)))
+        assert rows.keys() - seen
+        seen.update(rows)
+        assert all("$" in cells for cells in rows.values())
+        assert priced == seen
+
+    monkeypatch.setattr(Session, "preview", record)
+    app = wizard()
+    async with app.run_test(size=(80, 24)) as pilot:
+        await wait_until_idle(pilot)
+        app.screen.open_question("region")
+        await check_rows()
+        await pilot.press("pagedown")
+        await check_rows()
+        await pilot.resize_terminal(120, 50)
+        await check_rows()
 
 
 @pytest.mark.long

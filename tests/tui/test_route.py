@@ -81,11 +81,11 @@ async def test_a_gpu_group_leaves_the_others_alone_and_is_open_the_next_day(reop
 async def test_a_failed_prefetch_is_dropped(wizard, monkeypatch):
     iter_previews, failed = previews.iter_previews, []
 
-    def fail_for_the_next_question(session, question, cursor):
+    def fail_for_the_next_question(session, question, *positions):
         if question.key != "survive-zone-loss":
             failed.append(question.key)
             raise NotFoundError("nodes.pools[web]")
-        yield from iter_previews(session, question, cursor)
+        yield from iter_previews(session, question, *positions)
 
     monkeypatch.setattr(previews, "iter_previews", fail_for_the_next_question)
     app = wizard()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:
@@ -20,6 +20,11 @@ class Previews:
     recommended: int | None = None
     """The position of the recommended option."""
     is_complete: bool = False
+
+    def add_to(self, earlier: Previews) -> Previews:
+        """Return these previews with what is known of other rows of the same question."""
+        advised = self if self.is_complete else earlier
+        return replace(advised, rows={**earlier.rows, **self.rows}, is_complete=self.is_complete)
 
 
 class DecisionState(NamedTuple):

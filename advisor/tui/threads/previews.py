@@ -50,8 +50,9 @@ class OptionPreviewer:
         question: WizardQuestion,
         cursor: int,
         find_next: Callable[[], WizardQuestion | None] = lambda: None,
+        only: frozenset[int] | None = None,
     ) -> None:
-        """Evaluate the options, those near ``cursor`` first. Cached ones are shown at once."""
+        """Evaluate the options, or ``only`` some, from ``cursor`` out. Cached ones show at once."""
         self.stop()
         design = self._session.design
 
@@ -67,7 +68,7 @@ class OptionPreviewer:
             if previews.is_complete:
                 self._timer = call_after(self._owner, IDLE_SECONDS, prepare_next)
 
-        self._evaluate(question, cursor, show)
+        self._evaluate(question, cursor, show, only)
 
     def preview_typed(
         self, question: WizardQuestion, text: str, show: Callable[[OptionRow | None], None]
@@ -97,18 +98,22 @@ class OptionPreviewer:
         self._typing_thread.stop()
 
     def _evaluate(
-        self, question: WizardQuestion, cursor: int, show: Callable[[Previews], None]
+        self,
+        question: WizardQuestion,
+        cursor: int,
+        show: Callable[[Previews], None],
+        only: frozenset[int] | None = None,
     ) -> None:
         def evaluate(session: Session) -> Iterator[Previews]:
             # The next question has no instance types yet, because it has not been opened.
             is_open = question.choices or question.kind is not QuestionKind.POOLS
             opened = question if is_open else shorten_option_list(question, session)
-            for previews in iter_previews(session, opened, cursor):
+            for previews in iter_previews(session, opened, cursor, only):
                 simulate_scenarios(*(row.evaluation for row in previews.rows.values()))
                 yield previews
 
         is_partial = len(question.choices) > _MAX_PREVIEWED_OPTIONS
-        key = question.key, question.pool, cursor if is_partial else 0
+        key = question.key, question.pool, cursor if is_partial else 0, only
         self._thread.start(key, evaluate, show)
 
 
@@ -126,7 +131,9 @@ def start_answer_preview(
     thread.start(question.key, evaluate, lambda previews: show(previews.rows[0]))
 
 
-def iter_previews(session: Session, question: WizardQuestion, cursor: int) -> Iterator[Previews]:
+def iter_previews(
+    session: Session, question: WizardQuestion, cursor: int, only: frozenset[int] | None = None
+) -> Iterator[Previews]:
     """Yield the previews so far after each option, and at last with the recommendation."""
     decision = question.decision
     rows: dict[int, OptionRow] = {}
@@ -138,7 +145,8 @@ def iter_previews(session: Session, question: WizardQuestion, cursor: int) -> It
     if decision is None or not question.choices or question.kind is QuestionKind.ROLES:
         yield Previews(rows, is_complete=True)
         return
-    nearest = sorted(range(len(question.choices)), key=lambda position: abs(position - cursor))
+    positions = range(len(question.choices)) if only is None else only
+    nearest = sorted(positions, key=lambda position: abs(position - cursor))
     for position in nearest[:_MAX_PREVIEWED_OPTIONS]:
         value = get_value_after_choice(question, question.choices[position])
         rows[position] = session.preview(decision, value, question.pool)

@@ -69,6 +69,11 @@ class DecisionText(LinesWidget):
             self._drawn = width, self._fitted[1].draw(self._state)
         return self._drawn[1]
 
+    def list_visible_options(self) -> frozenset[int]:
+        """Return the positions of the options that have a line on screen."""
+        lines = self._list_table_lines(self.size.width)
+        return frozenset(line.option for line in lines if line.option is not None)
+
     def get_content_height(self, container: Size, viewport: Size, width: int) -> int:
         """Return the number of lines."""
         return len(self._list_table_lines(width))

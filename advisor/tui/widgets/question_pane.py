@@ -186,6 +186,10 @@ class QuestionPane(Vertical, can_focus=True):
         self.state = self.state._replace(**fields)  # type: ignore[arg-type]
         self._draw()
 
+    def list_visible_options(self) -> frozenset[int]:
+        """Return the positions of the options that are on screen."""
+        return self._text.list_visible_options()
+
     def limit_height(self, lines: int) -> None:
         """Set the number of lines that the pane may use within its border."""
         if lines == self._max_lines:

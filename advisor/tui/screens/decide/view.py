@@ -90,6 +90,8 @@ class DecideView(Horizontal):
         self._previews = Previews()
         self._previewed: tuple[WizardQuestion | None, Evaluation] | None = None
         """The question and the design that the previews belong to."""
+        self._in_view: frozenset[int] | None = None
+        """The options of a long list that were last sent for evaluation."""
 
     def compose(self) -> ComposeResult:
         """Create the answers, the question, the picture and the pane beside it."""
@@ -119,6 +121,7 @@ class DecideView(Horizontal):
         covers_picture = bool(question and question.key == POOLS) and lines - picture < _NODES_LINES
         self._results.display = not covers_picture
         self.pane.limit_height(lines if is_enlarged or covers_picture else lines - picture)
+        self.call_later(self._preview_rows_in_view)
 
     @property
     def has_picture(self) -> bool:
@@ -154,7 +157,7 @@ class DecideView(Horizontal):
         if known is None or known[0] != question or known[1] is not evaluation:
             self._previewed = question, evaluation
             self._previewer.stop()
-            self._previews = Previews()
+            self._previews, self._in_view = Previews(), None
             pane.update_state(previews=self._previews)
             if self.size.width:
                 self._start_previews()
@@ -171,7 +174,17 @@ class DecideView(Horizontal):
 
     def _start_previews(self) -> None:
         if (question := self.pane.current) is not None:
-            self._previewer.start(question, self.pane.cursor, self._find_next_question)
+            is_long = question.kind is QuestionKind.LIST
+            self._in_view = self.pane.list_visible_options() if is_long else None
+            cursor = self.pane.cursor
+            self._previewer.start(question, cursor, self._find_next_question, self._in_view)
+
+    def _preview_rows_in_view(self) -> None:
+        """Evaluate the rows of a long list that scrolling or resizing has brought into view."""
+        if self._in_view is None:
+            return
+        if self.pane.list_visible_options().difference(self._in_view, self._previews.rows):
+            self._start_previews()
 
     def _find_next_question(self) -> WizardQuestion | None:
         """Return the question that Enter leads to, if the answer stays the same."""
@@ -186,12 +199,15 @@ class DecideView(Horizontal):
     def _show_previews(self, question: WizardQuestion, previews: Previews) -> None:
         if question != self.pane.current:
             return
+        if question.kind is QuestionKind.LIST:
+            previews = previews.add_to(self._previews)
         self._previews = previews
         self.pane.update_state(previews=previews)
         self._draw_preview()
         if previews.is_complete:
             self.refresh_bindings()
             self.overview.departures.start()  # it reuses what the options have derived
+            self._preview_rows_in_view()  # the advice can change the height of the list
 
     def _draw_preview(self) -> None:
         """Draw the design that the option under the cursor leads to, or else the current one."""
@@ -231,7 +247,9 @@ class DecideView(Horizontal):
         """Preview the option under the cursor."""
         event.stop()
         question, state = self.pane.current, self.pane.state
-        if question and state.previews.is_complete and state.cursor not in state.previews.rows:
+        if self._in_view is not None:
+            self._preview_rows_in_view()
+        elif question and state.previews.is_complete and state.cursor not in state.previews.rows:
             self._previewer.start(question, state.cursor)  # far down a long list
         self._draw_preview()
 
