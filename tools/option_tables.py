@@ -89,6 +89,8 @@ def render_table(table: OptionTable) -> str:
         columns.append(Column("Workers", node_counts, is_numeric=True))
     columns.append(Column("Monthly", [row.cost_text for row in rows], is_numeric=True))
     columns.append(Column("Change", [row.cost_change.describe() for row in rows], is_numeric=True))
+    if any(row.tolerance for row in rows):
+        columns.append(Column("May fail", [str(row.tolerance or "") for row in rows]))
     columns += [_build_scenario_column(scenario, rows) for scenario in table.scenarios]
     if table.shows_use:
         uses = [row.option.written.good_for if row.option.written else "" for row in rows]

@@ -83,6 +83,7 @@ class Suggestions(NamedTuple):
     """What the workload needs, and the first design does not meet or model."""
     type_without_addresses: str = ""
     """The instance type that the first design would have if the user's VPC had more addresses."""
+    workload: WorkloadTotals = WorkloadTotals()
 
 
 def parse_name(text: str) -> str:
@@ -158,7 +159,9 @@ def suggest_designs(
         show_first=(lambda first: show_first(collect(first))) if show_first else None,
         stop_if_cancelled=stop_if_cancelled,
     )
-    return collect(proposals)
+    suggestions = collect(proposals)
+    _ = proposals.pod_size_totals  # derived here, so that no screen has to
+    return suggestions
 
 
 def _collect_suggestions(
@@ -182,7 +185,7 @@ def _collect_suggestions(
     derivation = DerivationContext(context.evaluate, context.catalog, context.rules)
     open_needs = list_open_needs(proposals, workload, derivation)
     return Suggestions(
-        answers, requirements, proposals, designs, shortage, open_needs, smaller_type
+        answers, requirements, proposals, designs, shortage, open_needs, smaller_type, workload
     )
 
 

@@ -86,7 +86,9 @@ Keys by prefix (``@`` marks keys that have one value per version):
 - ``windows.license_usd_per_vcpu_hour``, the same in every region; burstable types differ
 - ``savings_plan.compute_to_reserved_ratio``, for estimates until AWS's rates are refreshed
 - ``beside.*``, USD rates of charges that estimates exclude: prometheus_usd, xray_usd, vpn_usd,
-  guardduty_usd, runtime_monitoring_usd, key_rotation_usd, surplus_credit_usd
+  guardduty_usd, runtime_monitoring_usd, runtime_monitoring_tier2_usd, key_rotation_usd,
+  surplus_credit_usd
+- ``runtime_monitoring.tier1_vcpus``, above which GuardDuty charges its second rate
 - ``elsewhere.*``, control plane prices of other clouds: gke_cluster_usd_per_hour,
   gke_extended_cluster_usd_per_hour, aks_standard_cluster_usd_per_hour,
   aks_premium_cluster_usd_per_hour

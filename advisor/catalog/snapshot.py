@@ -55,6 +55,7 @@ _REGIONAL_USAGE_RATES: Final = {
     "beside.guardduty_usd": ("GuardDuty", "eks_audit_million_events_first_100m"),
     "beside.prometheus_usd": ("Prometheus", "ingest_10m_samples_first_2b"),
     "beside.runtime_monitoring_usd": ("GuardDuty", "eks_runtime_vcpu_month_first_500"),
+    "beside.runtime_monitoring_tier2_usd": ("GuardDuty", "eks_runtime_vcpu_month_next_4500"),
     "beside.surplus_credit_usd": ("EC2", "t3_unlimited_surplus_vcpu_hour"),
     "beside.key_rotation_usd": ("KMS", "key_month"),
 }

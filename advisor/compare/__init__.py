@@ -33,7 +33,7 @@ from advisor.model.derived_fields import (
 from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.model.imported.unknown_inputs import WORKLOAD_SIZE_FIELDS, qualify_answer
-from advisor.model.queries.siblings import are_siblings
+from advisor.model.queries.siblings import are_environments, are_siblings
 from advisor.model.queries.zone_goals import CAPACITY_FIELD, get_zone_loss_capacity
 from advisor.model.sections.company import COMPANY_FIELDS
 from advisor.model.vocabulary import PoolKind
@@ -172,9 +172,16 @@ def _check_transitions(
     )
 
 
-def sum_environments(evaluations: Sequence[Evaluation]) -> CombinedCost | None:
+def sum_siblings(evaluations: Sequence[Evaluation]) -> CombinedCost | None:
     """Return the cost of siblings, which run side by side; None for any other designs."""
     if not are_siblings([each.design for each in evaluations]):
+        return None
+    return sum_environments(evaluations)
+
+
+def sum_environments(evaluations: Sequence[Evaluation]) -> CombinedCost | None:
+    """Return the cost of designs that are each for another environment; None for any others."""
+    if not are_environments([each.design for each in evaluations]):
         return None
     bills = [each.bill for each in evaluations]
     return CombinedCost(

@@ -36,6 +36,10 @@ from advisor.text import format_usd
 
 _LIKE_RESERVED = "estimated: same rate as a Reserved Instance with the same term"
 _ALL = 100
+_RUNTIME_MONITORING_TIERS = {
+    "beside.runtime_monitoring_usd": "the rate is lower above 500 vCPUs in the account",
+    "beside.runtime_monitoring_tier2_usd": "the rate is lower still above 5,000 vCPUs",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,23 +132,33 @@ def price_instances(resource: Resource, pricing: PricingContext) -> Iterator[Lin
 def _price_runtime_monitoring(
     resource: Resource, size: InstanceSize, pricing: PricingContext
 ) -> Iterator[Line]:
-    """Charge every vCPU at the first tier's rate, because the tiers apply to the whole account."""
-    facts = pricing.catalog.instance_type(size.instance_type)
+    """Yield a line for each tier that the vCPUs reach, as if the account had only this cluster."""
+    catalog, charge = pricing.catalog, Charge.RUNTIME_MONITORING
+    facts = catalog.instance_type(size.instance_type)
     if facts is None:
         return  # the instance itself is unpriced
-    rate = pricing.catalog.usage_rate("beside.runtime_monitoring_usd", pricing.rates.region)
     hours, month = pricing.hours_of(resource), int(pricing.rates.hours)
     share_of_month = () if hours.value == month else (hours._replace(per=month),)
-    line = price_line(
-        resource,
-        Charge.RUNTIME_MONITORING,
-        "GuardDuty Runtime Monitoring",
-        (quantity_factor(resource), Factor(Decimal(facts.vcpus), "vCPU"), *share_of_month),
-        "vCPU-month",
-        Price(rate.key, rate.number, "vCPU-month", rate.provenance),
-        "the rate is lower above 500 vCPUs in the account",
-    )
-    yield line._replace(category=Category.SECURITY)
+    count = quantity_factor(resource)
+    factors = (count, Factor(Decimal(facts.vcpus), "vCPU"), *share_of_month)
+    vcpu_months = round_metered_amount(count.value * facts.vcpus * hours.value / month)
+    start = pricing.used.get(charge, Decimal(0))
+    pricing.used[charge] = start + vcpu_months
+    shares = split_across_tiers(start, vcpu_months, pricing.rates.bounds[charge])
+    for (key, note), share in zip(_RUNTIME_MONITORING_TIERS.items(), shares, strict=True):
+        if not share:
+            continue
+        rate = catalog.usage_rate(key, pricing.rates.region)
+        line = price_line(
+            resource,
+            charge,
+            "GuardDuty Runtime Monitoring",
+            factors if share == vcpu_months else (Factor(share, "vCPU"),),
+            "vCPU-month",
+            Price(rate.key, rate.number, "vCPU-month", rate.provenance),
+            note,
+        )
+        yield line._replace(category=Category.SECURITY)
 
 
 def _price_node_fee(resource: Resource, usd: Decimal) -> Line:

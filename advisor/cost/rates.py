@@ -86,6 +86,7 @@ class RegionRates:
             Charge.ENDPOINT_DATA: compute_tier_bounds(
                 number("interface_endpoint.tier1_gb"), number("interface_endpoint.tier2_gb")
             ),
+            Charge.RUNTIME_MONITORING: (number("runtime_monitoring.tier1_vcpus"),),
             **{charge: (number(limit),) for charge, limit in ALLOWANCES.items()},
         }
         self.bounds[Charge.METRIC_SAMPLES] += (number("prometheus.tier1_samples"),)

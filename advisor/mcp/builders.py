@@ -19,7 +19,7 @@ from advisor.actions.repair import Repair, UnfixedFinding, offer_fix
 from advisor.actions.whatif import FailureResult
 from advisor.availability import DowntimeBreakdown
 from advisor.changes.losses import describe_loss
-from advisor.compare import sum_environments
+from advisor.compare import sum_siblings
 from advisor.errors import NotFoundError
 from advisor.mcp import responses
 from advisor.model.text import printable
@@ -149,7 +149,7 @@ def build_compare_response(
     evaluations = result.comparison.evaluations
     verdict = choose_design(evaluations, result.names)
     cost_notes = describe_totals(result.names, [each.bill for each in evaluations])
-    if combined := sum_environments(evaluations):
+    if combined := sum_siblings(evaluations):
         cost_notes.append(describe_combined_cost(combined))
     explanations = describe_explanations(evaluations, result.names, verdict)
     return responses.CompareResponse(
@@ -423,7 +423,10 @@ def build_export_response(
             for finding in result.refused
         ],
         unsupported=result.unsupported,
-        notes=[*filter(None, [result.warning, *result.version_warnings]), *result.risks],
+        notes=[
+            *filter(None, [result.warning, *result.version_warnings, result.guessed_capacity]),
+            *result.risks,
+        ],
     )
 
 

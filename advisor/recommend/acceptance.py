@@ -21,6 +21,7 @@ from advisor.model.derived_fields import (
 from advisor.model.design import Design
 from advisor.model.queries.existing_egress import list_fixed_subnets
 from advisor.model.vocabulary import Tool
+from advisor.plan.capacity.required_sizes import must_keep_spare_nodes
 from advisor.plan.etcd_size import get_etcd_instance_type
 from advisor.plan.needs import list_needs
 from advisor.recommend.answers.applying import (
@@ -282,6 +283,8 @@ def _iter_changed_nodes(
         limits = (f"{pool.name} {pool.min:,} to {pool.max:,}" for pool in new.design.nodes.pools)
         label = f"{label}, planned again"
         reason = f"Their size limits follow the workload: {', '.join(limits)}."
+    if must_keep_spare_nodes(before) and not must_keep_spare_nodes(new.design):
+        label += ", without spare nodes for an AZ outage"
     if derivation.concessions:
         reason += f" To fit the budget, the design {join_words(derivation.concessions)}."
     pools = [pool.model_dump(mode="json") for pool in derivation.design.nodes.pools]

@@ -12,10 +12,15 @@ from typing import Final, NamedTuple
 
 from advisor.decisions.decision import Value
 from advisor.decisions.needs.monitoring import choose_metrics_backend, fits_self_managed_prometheus
+from advisor.decisions.patches.autoscaler_switch import can_export_karpenter
 from advisor.model import paths
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.model.design import Design
-from advisor.model.queries.workload_kinds import has_jobs_open_to_spot, is_harmed_by_spot
+from advisor.model.queries.workload_kinds import (
+    has_databases,
+    has_jobs_open_to_spot,
+    is_harmed_by_spot,
+)
 from advisor.model.queries.zone_goals import CAPACITY_FIELD, has_zone_outage_goal
 from advisor.model.vocabulary import Environment, Metrics, NetworkAccess, ScenarioId
 from advisor.recommend.answers.applying import Answer, get_question
@@ -105,8 +110,9 @@ def _assumes_spare_nodes(design: Design) -> bool:
 
 
 def _may_drop_third_zone(design: Design) -> bool:
-    if not design.control_plane.managed and has_zone_outage_goal(design):
-        return False  # etcd would lose its quorum
+    needs_quorum = has_databases(design.workload) or not design.control_plane.managed
+    if needs_quorum and has_zone_outage_goal(design):
+        return False
     return bool(next(choose_zone_count(design)).value == 3)
 
 
@@ -200,7 +206,11 @@ CONCESSIONS: Final = (
     ),
     # A NodePool can mix in Spot where node groups have too few nodes for it.
     Concession(
-        "karpenter", "uses Karpenter", Adjustment({"autoscaler": "karpenter"}), _is_eks, "most-spot"
+        "karpenter",
+        "uses Karpenter",
+        Adjustment({"autoscaler": "karpenter"}),
+        can_export_karpenter,
+        "most-spot",
     ),
     Concession(
         "auto-mode",

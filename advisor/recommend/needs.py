@@ -15,7 +15,7 @@ from advisor.decisions.needs.need import Need, Parts
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.design import Application, Design, Workload
-from advisor.model.queries.workload_kinds import selects_spot_nodes
+from advisor.model.queries.workload_kinds import has_only_jobs, selects_spot_nodes
 from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.sections.shapes import PodShape, build_largest_pod_shape
 from advisor.model.text import printable
@@ -51,6 +51,16 @@ class PodRequests(NamedTuple):
 
     vcpus: float
     memory_gib: float
+
+    @property
+    def millicores(self) -> int:
+        """The CPU request as a manifest states it."""
+        return round(self.vcpus * 1000)
+
+    @property
+    def memory_mib(self) -> int:
+        """The memory request as a manifest states it."""
+        return round(self.memory_gib * 1024)
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,8 +121,9 @@ class DesignRequirements:
     @property
     def effective_zone_capacity(self) -> ZoneLossCapacity:
         """The capacity level that the proposals are sized for."""
+        runs = self.traffic.get("workload.runs") or self.further_needs.get("runs") or ()
         return self.zone_capacity or get_default_capacity_level(
-            self.environment, self.hours_per_week
+            self.environment, self.hours_per_week, only_jobs=has_only_jobs(runs, self.shapes)
         )
 
     @property
@@ -184,15 +195,17 @@ def is_raised_target(percent: float, environment: Environment) -> bool:
 
 
 def list_default_goals(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the goals that follow from the environment and the running hours in ``values``."""
+    """Return the goals that follow from the environment and the workload in ``values``."""
     environment = Environment(values.get("goals.environment", Environment.PRODUCTION))
     hours = values.get("workload.hours_per_week", HOURS_PER_WEEK)
+    shapes = map(PodShape.model_validate, values.get("workload.shapes", ()))
+    only_jobs = has_only_jobs(values.get("workload.runs") or (), shapes)
     goals = complete_goals(environment, None, None, hours)
     return {
         "goals.environment": environment.value,
         "goals.availability_percent": goals.availability_percent,
         "goals.survive_zone_loss": goals.survive_zone or CAPACITY_FIELD in values,
-        CAPACITY_FIELD: get_default_capacity_level(environment, hours).value,
+        CAPACITY_FIELD: get_default_capacity_level(environment, hours, only_jobs=only_jobs).value,
     }
 
 

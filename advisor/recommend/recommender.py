@@ -255,7 +255,7 @@ class Recommender:
         row = OptionRow(
             option, path, False, baseline, evaluation, result, decision=decision, edit=edited
         )
-        return price_on_same_nodes(assume_shared_gateway(row, self._evaluate), self._evaluate)
+        return price_on_same_nodes(assume_shared_gateway(row, self._evaluate))
 
     def _find_option(self, design: Design, answer: Answer) -> Option:
         decision, value, pool = answer
@@ -310,6 +310,8 @@ class Recommender:
         choice: Choice | None = Choice(decisions.get_answer(decision, design), "")
         if not self._is_fixed(decision):
             choice = self._find_choice(design, decision)
+        if choice and choice.is_forced:
+            return Advice(decision, None, rows, None, choice.reason)
         recommendation = recommend_choice(decision, choice, rows) if choice else None
         if recommendation is None:
             is_open = is_assumed(design.origin.assumed, "goals.environment")

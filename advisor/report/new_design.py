@@ -13,7 +13,13 @@ from advisor.plan.network.pod_subnets import get_added_pod_cidr
 from advisor.recommend.layouts import describe_instances
 from advisor.recommend.ranking.platform_names import label_platform
 from advisor.recommend.ranking.price_gap import find_counterpart
-from advisor.report.search.proposal_notes import list_assumptions
+from advisor.recommend.ranking.price_split import describe_eks_extras
+from advisor.report.search.proposal_notes import (
+    describe_omitted_platforms,
+    describe_pod_size_totals,
+    includes_ingress,
+    list_assumptions,
+)
 from advisor.report.search.proposals import label_requirements
 from advisor.report.summary.trade_offs import describe_cost_change, explain_scenario_differences
 from advisor.report.wording.designs import (
@@ -141,13 +147,18 @@ def _explain_design(suggestion: Suggestion, suggestions: Suggestions) -> str:
         return join_sentences(suggestion.offer.explanation, savings)
     if suggestion.proposal is suggestions.proposals.closest:
         cheapest = "This is the cheapest design found that meets your other requirements."
-        return join_sentences(cheapest, suggestions.proposals.trade_off)
+        return join_sentences(cheapest, suggestions.proposals.trade_off, _price_guess(suggestions))
     if suggestion.relaxed:
         return (
             f"This design meets every requirement except {label_requirements(suggestion.relaxed)}."
         )
     if suggestion is first:
-        return join_sentences(suggestion.proposal.reason, suggestions.proposals.trade_off)
+        return join_sentences(
+            suggestion.proposal.reason,
+            suggestions.proposals.trade_off,
+            describe_omitted_platforms(suggestions.proposals),
+            _price_guess(suggestions),
+        )
     before, after = first.evaluation, suggestion.evaluation
     cost = describe_cost_change(before, after)
     if suggestion.proposal is suggestions.proposals.lean:
@@ -156,13 +167,19 @@ def _explain_design(suggestion: Suggestion, suggestions: Suggestions) -> str:
             f"This design {cost}.",
             *explain_scenario_differences(before, after),
         )
+    extras = describe_eks_extras(before, after)
     return join_sentences(
         find_difference(after.design, before.design).explanation,
         describe_network_savings(after.design, before.design),
-        f"This design {cost}.",
+        f"This design {cost}, and {extras}." if extras else f"This design {cost}.",
         _compare_with_eks(suggestion, suggestions),
         *explain_scenario_differences(before, after),
     )
+
+
+def _price_guess(suggestions: Suggestions) -> str:
+    totals = describe_pod_size_totals(suggestions.proposals, suggestions.workload)
+    return totals and f"The pod size is a guess: the total is {totals}."
 
 
 def _compare_with_eks(suggestion: Suggestion, suggestions: Suggestions) -> str:
@@ -180,6 +197,8 @@ def list_suggestion_notes(suggestions: Suggestions) -> list[str]:
     """List the workload that the designs are sized for, and what else they take for granted."""
     requirements, proposals = suggestions.requirements, suggestions.proposals
     estimated = ", estimated from the pod count" if requirements.estimated_requests else ""
+    if includes_ingress(proposals):
+        estimated += ", including the ingress controller"
     workload = (
         f"{format_count(requirements.pods, 'pod')} request {requirements.vcpus:,g} vCPUs and "
         f"{requirements.memory_gib:,g} GiB{estimated}"

@@ -9,7 +9,7 @@ from typing import Final
 from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.model.sections.infrastructure import NodePool
-from advisor.model.vocabulary import Environment, NodeAutoscaler, PoolKind, Tool
+from advisor.model.vocabulary import NODE_POOL_KINDS, Environment, NodeAutoscaler, PoolKind, Tool
 from advisor.plan.capacity.comparison import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.capacity.required_sizes import (
     must_keep_spare_nodes,
@@ -21,6 +21,8 @@ from advisor.sizing.group_roles import FEWEST_NODES, choose_smallest_sizes, rank
 
 _FEWEST_IN_PRODUCTION: Final = 3
 """With fewer, one node is over a third of the capacity (NODE-011)."""
+_FEWEST_VCPUS: Final = 2 * _FEWEST_IN_PRODUCTION
+"""What a production cluster has even without a workload."""
 
 
 def choose_minimum_sizes(
@@ -56,6 +58,18 @@ def choose_minimum_sizes(
             least = 0
         sizes[pool.name] = min(least, pool.desired)
     return sizes
+
+
+def list_groups_held_by_load(design: Design, catalog: Catalog) -> list[NodePool]:
+    """Return the groups of general workers whose minimum size would fall with the requests."""
+    lowest, held = choose_minimum_sizes(design, catalog), []
+    for pool in design.nodes.pools:
+        if pool.kind in NODE_POOL_KINDS or rank_group_role(pool, design, catalog) != 0:
+            continue
+        kind = catalog.instance_type(pool.instance_types[0])
+        if kind and pool.min > lowest.get(pool.name, 0) and pool.min * kind.vcpus > _FEWEST_VCPUS:
+            held.append(pool)
+    return held
 
 
 def _count_nodes_for_addons(pool: NodePool, capacity: ClusterCapacity) -> int:

@@ -6,13 +6,14 @@ applies_to: [eks]
 since: 0.1.0
 when: >-
   design.goals.environment == "production" && !design.security.runtime_monitoring
-  && !plan.work_on_fargate
+  && !plan.work_on_fargate && plan.regulated
 message: >-
   Runtime threat detection is disabled, so a reverse shell, crypto miner or suspicious connection in
   a pod would go unnoticed.
 why: >-
   Image scanning and admission policies apply only before a container starts. Detecting an attack on
-  a running container requires an agent on the node.
+  a running container requires an agent on the node. That has a price, so this rule applies only
+  under a compliance framework.
 remedy:
   any: >-
     Run Falco, or enable GuardDuty Runtime Monitoring with automated agent configuration in the AWS
@@ -29,7 +30,8 @@ sources:
     seen: 2026-12-23
 examples:
   fires:
-    - {preset: eks-standard, set: {security.runtime_monitoring: false}}
+    - {preset: eks-standard, set: {security.runtime_monitoring: false, goals.compliance: [pci]}}
   quiet:
-    - {preset: eks-standard}
+    - {preset: eks-standard, set: {goals.compliance: [pci]}}
+    - {preset: eks-standard, set: {security.runtime_monitoring: false}}
     - {preset: ha-kops}

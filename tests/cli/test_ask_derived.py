@@ -169,16 +169,29 @@ def test_an_option_is_printed_with_its_own_price(ask):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("option", ["--keep-answers", "--recommended"])
-def test_a_cni_keeps_a_recommended_design_on_eks_and_offers_the_overlay(ask, option):
-    design, text = ask("cni=cilium-eni", options=f"--no-input {option}", code=2)
+def test_a_cni_keeps_held_answers_or_a_cluster_on_eks_and_offers_the_overlay(ask, option):
+    exists = f"cluster-exists={option == '--recommended'}"
+    design, text = ask("cni=cilium-eni", exists, options=f"--no-input {option}", code=2)
     assert design.control_plane.managed
     assert "k8s-advisor cannot export" in text
     assert "(cni=cilium)" in text
 
 
 @pytest.mark.slow
-def test_only_plain_ask_leaves_eks_for_a_cni_and_says_so(ask):
-    design, text = ask("cni=cilium-eni", options="--no-input")
+def test_another_platform_for_an_existing_cluster_says_first_that_it_needs_a_new_one(
+    ask, run, file
+):
+    ask("cluster-exists=true", options="--no-input")
+    result = run("ask", str(file), "--answer", "etcd=stacked", "--no-input")
+    assert result.err.startswith("Warning: this needs a new cluster. One that runs EKS cannot")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("option", ["--no-input", "--recommended"])
+def test_ask_leaves_eks_for_a_cni_and_says_so(ask, option):
+    design, text = ask("cni=cilium-eni", options=option)
+    assert design.network.cni == "cilium-eni"
+    assert "You chose kops" not in text
     assert (design.provisioner.tool, "This switches from EKS to kops" in text) == ("kops", True)
 
 

@@ -15,7 +15,7 @@ def test_propose_lists_and_saves_it(run):
     assert "Worse if: AZ down" in text
     assert run("check", "shop-lean").code == 0
     data = json.loads(run(*seoul, "--format", "json").out)
-    assert data["lean"]["gives_up"][-2:] == ["GuardDuty", "VPC Flow Logs"]
+    assert data["lean"]["gives_up"][-2:] == ["a NAT gateway in each AZ", "VPC Flow Logs"]
     assert "backup-copy" in data["lean"]["design"]
     assert not any("lean" in proposal["best_in"] for proposal in data["proposals"])
 

@@ -16,6 +16,7 @@ from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.paths import replace
 from advisor.scenarios import Outcome, ScenarioId, evaluate_scenarios
+from advisor.scenarios.failure_tolerance import measure_tolerance
 from tests.support.stack_nodes.account import Account
 from tests.support.stack_nodes.outages import Instance, Outages, list_instances
 
@@ -117,6 +118,13 @@ def test_api_takes_writes_exactly_when_the_model_says_it_survives(topology, tmp_
     for failure in failures:
         print(f"{failure}: model {expected[failure]}, real {observed[failure]}")  # noqa: T201
     assert [str(each) for each in failures if observed[each] is not expected[each]] == []
+
+    tolerance = measure_tolerance(scenarios.cluster)
+    servers, hosts = {s.name for s in planned.api_servers}, {m.host for m in planned.members}
+    for names, limit in ((servers, tolerance.nodes), (hosts, tolerance.members)):
+        for failure in (each for each in failures if names.issuperset(each.components)):
+            survives = observed[failure] is Outcome.UNAFFECTED
+            assert survives == (len(failure.components) <= limit.failures), failure
 
     # The wizard and the option tables show the worst case of a scenario.
     for scenario in (ScenarioId.CONTROL_PLANE_NODE, ScenarioId.ZONE):

@@ -23,6 +23,8 @@ _PLUGIN_INTERFACE = {
     "advisor.formats.writing:Detail": "__init__",
     "advisor.formats.writing:Export": "__init__ target text coverage files file header",
     "advisor.formats.yaml.documents:ParsedDocuments": "documents",
+    "advisor.model.assumed_fields:knowledge": None,
+    "advisor.model.imported.assumed_fields:knowledge": None,
 }
 _POSITIONAL = (inspect.Parameter.POSITIONAL_ONLY, inspect.Parameter.POSITIONAL_OR_KEYWORD)
 

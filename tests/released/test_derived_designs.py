@@ -2,7 +2,8 @@
 
 The files in ``derived`` were saved by ``propose --name`` at commit 14230dbb. That of the existing
 VPC then got the answer ``clients=both``. ``large-singapore`` has 10,000 pods. Commit ff2ef86e
-saved ``databases-on-spot``, ``development``, ``kops-for-budget`` and ``part-time``.
+saved ``databases-on-spot``, ``development``, ``kops-for-budget`` and ``part-time``. Commit
+7589e57a saved those in ``OF_VERSION_8``.
 """
 
 import shutil
@@ -10,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from advisor.model import paths
+from advisor.model.derived_fields import HELD_ADDON_REQUESTS
 from advisor.model.documents.document import read_design
 from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
@@ -17,6 +20,15 @@ from tests.unit.recommend.sessions import get_context
 
 FOLDER = Path(__file__).parent / "derived"
 NAMES = sorted(path.stem for path in FOLDER.glob("*.yaml"))
+OF_VERSION_8 = {
+    "databases-in-two-azs": ("placement.zones",),
+    "envoy": (HELD_ADDON_REQUESTS,),
+    "hipaa-development": (),
+    "jobs": ("goals.capacity_after_zone_loss",),
+    "low-minimums": (),
+    "pci": (),
+}
+"""What each design must hold."""
 
 
 def read_stored(name, folder=FOLDER):
@@ -207,3 +219,27 @@ def test_a_stored_design_keeps_its_example_bucket():
     wizard = open_stored("kops")
     wizard.answer(get_question("log-retention"), 14)
     assert wizard.design.identity.discovery_store == "s3://example-com-ha-kops-oidc"
+
+
+@pytest.mark.parametrize("name", OF_VERSION_8)
+def test_a_design_of_version_8_changes_only_in_the_answered_field(name):
+    wizard = open_stored(name)
+    wizard.answer(get_question("log-retention"), 400)
+    changed = [path for path, _, _ in paths.list_changed_fields(read_stored(name), wizard.design)]
+    assert [path for path in changed if not path.startswith("origin.")] == [
+        "observability.log_retention_days"
+    ]
+    assert wizard.design.origin.held == OF_VERSION_8[name]
+
+
+@pytest.mark.parametrize("name", ["jobs", "envoy"])
+def test_the_recommendations_take_no_nodes_from_an_existing_cluster(name):
+    wizard = open_stored(name)
+    wizard.answer(get_question("cluster-exists"), True)
+    wizard.answer(get_question("ingress"), wizard.design.load_balancing.ingress, fix=True)
+    assert wizard.find_best_design().design.nodes == read_stored(name).nodes
+
+
+def test_the_new_choice_says_that_it_has_no_spare_nodes():
+    (change,) = open_stored("jobs").find_newer_choice().applied
+    assert change.recommendation.label.endswith(", without spare nodes for an AZ outage")

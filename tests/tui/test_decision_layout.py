@@ -115,7 +115,7 @@ def test_the_pane_fits_and_keeps_its_height_while_the_cursor_moves(ask, decision
 def test_a_row_has_the_cost_its_change_the_scenario_and_the_problem(ask):
     asked = ask("ha-kops", "control-plane-count")
     row = read_row(lay_out(asked, SMALL), asked, "1 node")
-    assert re.match(r"▸ ○ 1 node \$[\d,]+ -\$\d+ ✖ API down ✖ API downtime in every", row)
+    assert re.match(r"▸ ○ 1 node -\$\d+ no nodes ✖ API down ✖ API down in every", row)
     assert "✓ survives" in read_row(lay_out(asked, SMALL), asked, "3 nodes")
 
 
@@ -123,7 +123,7 @@ def test_the_cheapest_option_says_what_it_gives_up_in_a_small_terminal(ask):
     asked = ask("ha-kops", "etcd-topology")
     row = read_row(lay_out(asked, SMALL), asked, "Managed by AWS")
     assert "(needs EKS)" in row
-    assert "No etcd access" in row
+    assert "No access to etcd" in row
 
 
 @pytest.mark.slow(except_first=True)
@@ -206,7 +206,7 @@ def test_external_etcd_says_what_its_stack_lacks(catalog, open_session):
     lines = lay_out((question, previews), USUAL, cursor=1)
     row = " ".join(line.text.plain.strip() for line in lines if line.option == 1)
     assert "External" in row
-    assert "More instances to operate" in row
+    assert "More instances to run" in row
     assert "(leaves kops)" in row
     assert STACK_GAPS in " ".join(line.text.plain.strip() for line in lines)
 
@@ -283,3 +283,17 @@ def test_details_have_what_the_table_lacks_and_then_the_other_changes(ask):
         assert sentence not in read(phrase, 8)
     assert "Also changes" in read("", 4)
     assert "Also changes" not in read("", 3)
+
+
+def test_a_row_that_adds_workers_has_both_prices(ask):
+    asked = ask("eks-standard", "ingress")
+    lines = lay_out(asked, SMALL)
+    assert any("Option  Workers" in line.text.plain for line in lines)
+    assert " +$3 +$604 " in read_row(lines, asked, "Gateway API with Envoy")
+    assert " +$3 You" in read_row(lines, asked, "Traefik")
+
+
+def test_the_etcd_options_say_how_many_nodes_and_members_may_fail(ask):
+    asked = ask("ha-kops", "etcd-topology")
+    assert " 1 / 1 " in read_row(lay_out(asked, SMALL), asked, "Stacked")
+    assert " 2 / 1 " in read_row(lay_out(asked, SMALL), asked, "External")

@@ -97,9 +97,10 @@ async def test_a_design_of_another_tool_is_settled_when_it_opens(app, key, tool)
 @pytest.mark.parametrize(("tool", "is_eks"), [("kops", False), ("cloudformation", True)])
 def test_the_control_plane_that_is_recommended_suits_the_given_tool(tool, is_eks):
     session = open_suggestion(suggest("development", 5, None, tool=Tool(tool)).designs[0])
-    advice = session.advise(get_question("control-plane")).recommendation
-    assert (advice.value, advice.is_current) == (is_eks, True)
-    assert is_eks or advice.runner_up.startswith("Choose Amazon EKS")
+    advice = session.advise(get_question("control-plane"))
+    assert advice.current_row.option.value is is_eks
+    assert advice.recommended_row is (advice.current_row if is_eks else None)
+    assert is_eks or advice.note.startswith("You chose kops")
 
 
 @pytest.mark.parametrize(("tool", "rule"), [("kops", "CP-003"), ("capa", "ETCD-020")])

@@ -44,6 +44,7 @@ def small():
 
 @pytest.mark.long
 def test_a_lower_total_names_only_the_parts_that_cost_less(private):
+    answer(private, "runtime-monitoring", True)
     alternative = private.advise(get_question("control-plane"), None).recommendation.runner_up
     assert " on GuardDuty. Only EKS with Karpenter pays for GuardDuty" in alternative
 
@@ -70,13 +71,14 @@ def test_nat_advice_for_one_az_promises_nothing_about_an_az_outage(private, smal
 
 @pytest.mark.long
 def test_an_option_that_adds_a_node_shows_the_whole_change(small, catalog):
+    answer(small, "cpu-requests", 3)
     question = build_question(get_question("ingress"), small.design, catalog, None, None)
     *_, previews = iter_previews(small, question, 0)
     pane = "\n".join(line.text.plain for line in lay_out((question, previews), USUAL, 0))
     (row,) = (row for row in previews.rows.values() if row.option.label == "Istio gateway")
     assert row.node_count > small.evaluation.plan.facts["nodes_desired"]
-    change = round(row.monthly_usd - small.evaluation.bill.total)
-    assert re.search(rf"Istio gateway .*\+\${change}\b", pane)
+    amounts = re.findall(r"\+\$(\d+)", re.search("○ Istio gateway .*", pane)[0])
+    assert sum(map(int, amounts)) == round(row.monthly_usd) - round(small.evaluation.bill.total)
 
 
 def test_a_cost_row_names_the_spot_price_once(small):

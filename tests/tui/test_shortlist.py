@@ -68,11 +68,14 @@ def list_problems(session, opened=None):
     "needs",
     [(), ("production", 10), ("production", 100, 1200), ("staging", 60), ("development", 20)],
 )
-def test_five_distinct_rows_and_the_lean_one_fit_a_small_terminal_and_one_is_kops(needs):
+def test_five_distinct_rows_and_the_lean_one_fit_a_small_terminal_and_name_kops(needs):
     suggestions, named = suggest(*needs)
     labels = {label_suggestion(design, suggestions) for design in suggestions.designs}
     assert len(labels) == len(suggestions.designs) <= 5 + ("Lean production" in named)
-    assert any(name.startswith("Self-managed with kops") for name in named)
+    is_listed = any(name.startswith("Self-managed with kops") for name in named)
+    explanation = explain_suggestion(suggestions.designs[0], suggestions)
+    assert is_listed == (suggestions.requirements.budget_usd is None)
+    assert is_listed or re.search(r"Not listed, [^.]*kops", explanation)
     for row in _render_table(suggestions, WIDTH_AT_80_COLUMNS):
         assert row.cell_length <= WIDTH_AT_80_COLUMNS
         assert not re.search(r"[…↓✓\n]|\+\d", row.plain)
@@ -230,7 +233,7 @@ def test_a_cidr_for_the_pods_leaves_the_nodes_as_they_are():
     ("name", "looks_cheaper"), [("EKS with Karpenter", True), ("EKS with node groups", False)]
 )
 def test_a_control_plane_that_only_looks_cheaper_says_why(name, looks_cheaper):
-    advice = open_suggestion(suggest()[1][name]).advise(get_question("control-plane"), None)
+    advice = open_suggestion(suggest(pods=300)[1][name]).advise(get_question("control-plane"), None)
     alternative = advice.recommendation.runner_up
     assert ("(-$" in alternative) is looks_cheaper
     reason = r"The largest saving is \$\d+ on system nodes\. Only EKS with Karpenter reserves"

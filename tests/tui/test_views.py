@@ -26,6 +26,7 @@ from advisor.tui.screens.design import DesignScreen
 from advisor.tui.widgets.comparison import ComparisonGrid
 from advisor.tui.widgets.question_pane import QuestionPane
 from tests.support.dates import TODAY
+from tests.tui.test_export_page import load_named
 from tests.tui.typing_text import type_text
 from tools.wizard_screen import screen_text, wait_for_screen, wait_until_idle
 
@@ -201,7 +202,8 @@ async def test_space_marks_a_design_and_is_no_letter_of_the_filter(wizard: Wizar
 async def test_a_comparison_says_what_a_live_cluster_cannot_cross(
     opening: Callable[..., WizardContext], catalog: Catalog
 ) -> None:
-    app = AdvisorApp(opening("ha-kops", rules=RuleBook.bundled(catalog)))
+    running = load_named("ha-kops", {"origin.exists": True})
+    app = AdvisorApp(opening(source=running, rules=RuleBook.bundled(catalog)))
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("c")
         type_text(app, "2018-kops")

@@ -13,6 +13,7 @@ from stat import S_IFREG
 from typing import Final
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
+from advisor.actions.export.guessed_capacity import describe_guessed_capacity
 from advisor.actions.export.refusals import (
     CORRECTED_BY_EXPORTS,
     find_startup_errors,
@@ -46,7 +47,7 @@ from advisor.plan.kubernetes_version import describe_expired_version
 from advisor.rules import Finding, Severity
 from advisor.rules.rule import PLACEHOLDER_RULES, Refusal
 from advisor.store.origins import OriginalFileText
-from advisor.text import format_usd
+from advisor.text import format_usd, join_sentences
 from advisor.versions import parse_version
 
 _AWS: Final = "aws"
@@ -76,6 +77,8 @@ class ExportResult:
     """What ``refused`` would be for the unedited imported file, if ``refused`` has anything."""
     other_errors: tuple[Finding, ...] = ()
     """The errors of the design that do not stop its export, apart from placeholders."""
+    guessed_capacity: str = ""
+    """Which minimum sizes and placeholder pods rest on guessed requests."""
 
     @property
     def added_errors(self) -> tuple[Finding, ...]:
@@ -201,9 +204,9 @@ def export_and_check_design(
     checked = _with_target_provisioner(target, design, version)
     evaluation = evaluator(checked)
     expired = describe_expired_version(checked, catalog, evaluation.today)
-    exported = replace(
-        exported, version_warning=expired, estimate=_describe_estimate(evaluation.bill)
-    )
+    guessed = describe_guessed_capacity(design, catalog)
+    estimate = join_sentences(_describe_estimate(evaluation.bill), guessed)
+    exported = replace(exported, version_warning=expired, estimate=estimate)
     rejected = [
         finding
         for finding in evaluation.findings.refused
@@ -221,7 +224,7 @@ def export_and_check_design(
     named = {*PLACEHOLDER_RULES, *CORRECTED_BY_EXPORTS, *(finding.rule for finding in refused)}
     errors = (f for f in evaluation.findings.fired if f.severity is Severity.ERROR)
     others = tuple(finding for finding in errors if finding.rule not in named)
-    return ExportResult(design, exported, refused, other_errors=others)
+    return ExportResult(design, exported, refused, other_errors=others, guessed_capacity=guessed)
 
 
 def _describe_estimate(bill: Bill) -> str:

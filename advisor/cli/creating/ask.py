@@ -386,11 +386,15 @@ def _apply_answers(
         describe_leaving_eks,
         describe_leaving_karpenter,
         describe_new_estimates,
+        describe_platform_change,
         describe_taking_stack,
     )
+    from advisor.text import lower_first_word
 
     opened = session.design
     answered = fix_answers(session, pairs, session.catalog)
+    if new_cluster := describe_platform_change(opened, session.design):
+        print_status(f"Warning: {lower_first_word(new_cluster)}")
     for describe_switch in (
         describe_leaving_eks,
         describe_taking_stack,
@@ -549,12 +553,16 @@ def _print_budget_offer(session: Session, reference: str) -> None:
 
 
 def _print_newer_choice(session: Session, reference: str) -> None:
+    from advisor.report.wording.designs import describe_excess
     from advisor.report.wording.recommendations import describe_newer_choice
     from advisor.report.wording.totals import format_monthly_total
 
     with suppress(AdvisorError):  # the saved design has a finding for it
         if (newer := session.find_newer_choice()) and newer.applied:
-            total = format_monthly_total(session.evaluate(newer.design).bill)
+            evaluation = session.evaluate(newer.design)
+            total = format_monthly_total(evaluation.bill)
+            if excess := describe_excess(evaluation):
+                total += f", {excess}"
             print_status(describe_newer_choice(newer.applied, total, reference))
 
 

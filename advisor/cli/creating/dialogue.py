@@ -35,6 +35,7 @@ from advisor.report.wording.recommendations import (
     describe_departure,
     describe_dependent_changes,
     describe_net_change,
+    describe_platform_change,
     describe_price,
 )
 from advisor.report.wording.scenarios import describe_requirement
@@ -226,6 +227,8 @@ class Dialogue:
             for text in _list_error_messages(problem):
                 _print_wrapped(text, "  ")
             return False
+        if new_cluster := describe_platform_change(before, self._session.design):
+            _print_wrapped(new_cluster, "  ", style=Style.WARNING)
         for note in decisions.describe_region_change(before, self._session.design.placement.region):
             _print_wrapped(note, "  ")
         if decision.id != "pool-name" and (changes := describe_dependent_changes(row)):

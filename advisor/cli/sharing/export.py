@@ -214,6 +214,8 @@ def _report_problems(result: api.ExportResult, *, is_rejected: bool) -> None:
         return
     for warning in result.version_warnings:
         print_status("\n".join(screen.wrap(f"Warning: {warning}")))
+    if result.guessed_capacity:
+        print_status("\n".join(screen.wrap(f"Note: {result.guessed_capacity}")))
     for finding in result.other_errors:
         warning = f"Warning: the design has the error {finding.rule}. {finding.title}."
         print_status("\n".join(screen.wrap(warning)))

@@ -186,7 +186,7 @@ NEEDS: Final[tuple[Need, ...]] = (
         "--compliance",
         first_needs.COMPLIANCE.kind,
         "Add the regulated baseline for PCI DSS, HIPAA or NIST 800-53: a private API, a year of "
-        "encrypted logs, access logs and a WAF (default: none).",
+        "encrypted logs, access logs, a WAF and GuardDuty on EKS (default: none).",
         first_needs.COMPLIANCE.form,
         default=(),
         metavar="FRAMEWORK",
@@ -196,7 +196,8 @@ NEEDS: Final[tuple[Need, ...]] = (
             "Regulated baseline",
             "Each framework adds the same settings: a private API, all control plane logs, flow "
             "logs, a year of retention, keys for logs and Secrets, access logs, deletion "
-            "protection and a WAF. They are only a part of what an audit requires.",
+            "protection, a WAF and, on EKS, GuardDuty. They are only a part of what an audit "
+            "requires.",
             "Security Hub controls; Prowler compliance mappings",
             options=(
                 Option("pci", FRAMEWORK_NAMES[Framework.PCI], "For payment card data."),
@@ -473,7 +474,8 @@ NEEDS: Final[tuple[Need, ...]] = (
         "--zone-capacity",
         OneOf(ZoneLossCapacity),
         "What the nodes that remain after an AZ outage must hold: the peak, the normal load, or "
-        "nothing until new nodes start (default: normal in full-time production, else wait).",
+        "nothing until new nodes start (default: normal in full-time production, unless only jobs "
+        "run; else wait).",
         FormField(
             Row(
                 "After outage",

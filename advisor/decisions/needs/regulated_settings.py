@@ -8,7 +8,7 @@ from advisor.decisions.conditions import is_eks
 from advisor.decisions.decision import Value
 from advisor.decisions.needs.need_settings import build_private_api_and_nodes_patch
 from advisor.decisions.patches.dependent_changes import Patch, merge_unique
-from advisor.model.design import Design
+from advisor.model.design import Design, is_imported
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import WafMode
 
@@ -36,6 +36,8 @@ def build_regulated_patch(design: Design) -> Patch:
         patch["observability.log_retention_days"] = RETENTION_DAYS
     if design.network.vpc_id is None:  # only the owner of an existing VPC can add a flow log
         patch["network.flow_logs"] = True
+    if is_eks(design) and not is_imported(design):  # no cluster's files can enable GuardDuty
+        patch["security.runtime_monitoring"] = True
     if design.load_balancing.waf == WafMode.NONE:
         patch["load_balancing.waf"] = WafMode.COUNT.value
     return patch

@@ -5,7 +5,7 @@ Only the kinds that a design lists count, so pod shapes alone never change a sto
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Final
 
 from advisor.model.design import Workload
@@ -21,13 +21,14 @@ EVICTION_ANNOTATIONS: Final = {
 }
 _TOLERATING_SPOT: Final = frozenset({WorkloadKind.SERVICES, WorkloadKind.GPU_INFERENCE})
 """GPU nodes are On-Demand in any case, unless their pods select Spot."""
+_RUNNING_TO_COMPLETION: Final = ("Job", "CronJob")
 _CAPACITY_TYPE_LABELS: Final = ("eks.amazonaws.com/capacityType", "karpenter.sh/capacity-type")
 
 
 def classify_shape(shape: PodShape) -> WorkloadKind:
     """Return the kind of a workload's pods."""
     must_finish = shape.eviction is not EvictionEffect.NONE
-    if must_finish and shape.kind in ("Job", "CronJob"):
+    if must_finish and shape.kind in _RUNNING_TO_COMPLETION:
         return WorkloadKind.JOBS
     is_serving = shape.accelerated and not shape.is_training
     if is_serving and not (must_finish and shape.kind == "Pod"):  # its volumes cache the model
@@ -50,6 +51,20 @@ def list_kinds(workload: Workload) -> frozenset[WorkloadKind]:
     if workload.longest_run_hours is None:
         return frozenset(workload.runs)
     return frozenset({*(workload.runs or (WorkloadKind.SERVICES,)), WorkloadKind.JOBS})
+
+
+def has_databases(workload: Workload) -> bool:
+    """Return whether the cluster runs databases, whose replicas may need a quorum."""
+    has_replicas = any(application.replicated for application in workload.applications)
+    return has_replicas or WorkloadKind.DATABASES in workload.runs
+
+
+def has_only_jobs(runs: Collection[str], shapes: Iterable[PodShape]) -> bool:
+    """Return whether no pod serves requests. One that only forbids its eviction still may."""
+    if set(runs) != {WorkloadKind.JOBS}:
+        return False
+    listed = tuple(shape for shape in shapes if shape.kind != "DaemonSet")
+    return has_only_totals(listed) or all(shape.kind in _RUNNING_TO_COMPLETION for shape in listed)
 
 
 def list_shapes_of_kind(workload: Workload, kind: WorkloadKind) -> list[PodShape]:

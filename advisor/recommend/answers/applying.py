@@ -33,7 +33,7 @@ from advisor.model.derived_fields import (
     has_derived_architecture,
     list_given_fields,
 )
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.text import printable
 from advisor.model.vocabulary import Cni, Tool
@@ -228,7 +228,8 @@ class AnswerApplier(NamedTuple):
         leaves_eks = design.control_plane.managed and not result.control_plane.managed
         is_cni = decision.id == "cni"
         is_derived_later = self.context.recommends and has_derived_architecture(design)
-        keeps_eks = self.context.keeps_answers or (is_cni and is_derived_later)
+        would_replace_cluster = is_cni and is_derived_later and cluster_exists(design)
+        keeps_eks = self.context.keeps_answers or would_replace_cluster
         if leaves_eks and keeps_eks and decision.path not in CONTROL_PLANE_FIELDS:
             hint = "Choose another option, or first change the control plane or the autoscaler."
             if is_cni and is_option_possible(decision, Cni.CILIUM, design):

@@ -8,13 +8,20 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.model import paths
-from advisor.model.derived_fields import is_derived, record_estimates
+from advisor.model.derived_fields import (
+    REQUEST_FIELDS,
+    has_addon_allowance,
+    is_derived,
+    record_estimates,
+    record_requests,
+)
 from advisor.model.design import Design
 from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.sections.shapes import has_only_totals
 from advisor.plan.pods.workloads import SIZES, get_default_pod_requests
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.plan.traffic.usage import USAGE_FIELDS, scale_default_usage
+from advisor.recommend.answers.given import TOOL
 
 CPU_REQUESTS: Final = "workload.cpu_requests_vcpus"
 MEMORY_REQUESTS: Final = "workload.memory_requests_gib"
@@ -52,7 +59,12 @@ def estimate_workload(design: Design, fields: Collection[str], catalog: Catalog)
         for path, value in values.items()
         if path in fields and value != paths.get(design, path)
     }
-    return paths.replace(design, changes) if changes else design
+    if not changes:
+        return design
+    estimated = paths.replace(design, changes)
+    # The nodes are counted before the answer is recorded, and depend on what is an estimate.
+    stays_estimated = has_addon_allowance(design) and set(REQUEST_FIELDS) <= set(fields)
+    return record_requests(estimated) if stays_estimated else estimated
 
 
 def estimate_requests(pods: int, per_pod: float, largest: float | None) -> float:
@@ -77,14 +89,15 @@ def list_estimates(design: Design) -> list[str]:
 
 def mark_default_estimates(preset: Design, catalog: Catalog) -> Design:
     """Return a copy of a preset in which the requests, traffic and logs follow the pods."""
-    if preset.origin.derived:  # it is a copy already
+    if preset.origin.derived.keys() - {TOOL}:  # it is a copy already
         return preset
     estimated = estimate_workload(preset, ESTIMATES, catalog)
     same = [path for path in ESTIMATES if paths.get(preset, path) == paths.get(estimated, path)]
     # A preset with other figures stays as it is until an answer changes their basis.
     requests = [] if preset.workload.shapes else [CPU_REQUESTS, MEMORY_REQUESTS]
     # The record also lets an earlier folder tell the preset's ingress defaults from a fix.
-    return record_estimates(preset, dict.fromkeys([*requests, *same, *NEW_INGRESS_DEFAULTS]))
+    fields = [*requests, *same, *NEW_INGRESS_DEFAULTS, *preset.origin.derived]
+    return record_estimates(preset, dict.fromkeys(fields))
 
 
 def get_estimate_basis(design: Design) -> tuple[object, ...]:

@@ -13,6 +13,7 @@ from advisor.decisions.needs.declarations import list_implied_settings
 from advisor.model import paths
 from advisor.model.derived_fields import (
     COUNT_FIELDS,
+    HELD_ADDON_REQUESTS,
     HELD_MINIMUMS,
     HELD_TRAFFIC_PATH,
     HELD_TYPES,
@@ -43,8 +44,8 @@ HELD_FOR_BUDGET: Final = (
 EARLIER_CONCESSIONS: Final = "earlier-rules"
 """In ``origin.conceded``: a budget chose the held architecture and the held share of Spot."""
 HELD_GOALS: Final = ("goals.survive_zone_loss", CAPACITY_FIELD)
-"""Earlier rules gave a part-time cluster other defaults."""
-HELD_BEYOND_NODES: Final = (*HELD_TRAFFIC_PATH, *HELD_GOALS, HELD_MINIMUMS)
+"""Earlier rules gave a part-time cluster and one of only jobs other defaults."""
+HELD_BEYOND_NODES: Final = (*HELD_TRAFFIC_PATH, *HELD_GOALS, HELD_MINIMUMS, HELD_ADDON_REQUESTS)
 FIXED_BY_DEPLOYMENT: Final = (
     *IRREVERSIBLE_FIELDS,
     "network.subnets",
@@ -147,6 +148,9 @@ def map_holders(design: Design, fields: Collection[str]) -> dict[str, Holder]:
         holders["mesh.install"] = holders["mesh.kind"]
     if cluster_exists(design):
         holders |= dict.fromkeys((*FIXED_BY_DEPLOYMENT, NODE_GROUPS), Holder.CLUSTER)
+        for path in (CAPACITY_FIELD, HELD_ADDON_REQUESTS):  # it would lose running nodes
+            if holders.get(path) is Holder.RULES:
+                holders[path] = Holder.CLUSTER
         if not design.control_plane.managed:  # CP-005 offers a larger type
             holders |= dict.fromkeys(_CONTROL_PLANE_TYPES, Holder.CLUSTER)
         if design.goals.needs_monitoring and design.observability.metrics != TEAM:

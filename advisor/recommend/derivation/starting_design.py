@@ -39,6 +39,7 @@ _FOR_NEW_CLUSTERS: Final[dict[str, Any]] = {
     "workload.stateful_volumes": 0,
     "workload.applications": [],
     "etcd.backup.restore_drill_days": None,
+    "security.runtime_monitoring": False,
     "network.endpoints": ["s3"],  # free, and it takes image pulls off the NAT gateways
     **dict.fromkeys(TEAM_ADDON_PURPOSES, TEAM),
 }
@@ -51,7 +52,6 @@ _OUTSIDE_PRODUCTION: Final[dict[str, Any]] = {
 }
 _IN_DEVELOPMENT: Final[dict[str, Any]] = {
     "network.flow_logs": False,
-    "security.runtime_monitoring": False,
     "storage.snapshots": False,
     "platform.backup_tool": False,
     "observability.log_retention_days": 7,

@@ -8,6 +8,7 @@ from dataclasses import replace
 from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions import Decision
+from advisor.decisions.conditions import uses_kops
 from advisor.decisions.needs.stated_pods import STATED_POD_FIELDS
 from advisor.decisions.offers import (
     Provisioner,
@@ -36,12 +37,12 @@ from advisor.model.design import Design
 from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.sections.shapes import has_only_totals
-from advisor.model.vocabulary import NODE_POOL_KINDS, NodeAutoscaler, Tool
+from advisor.model.vocabulary import NODE_POOL_KINDS, EtcdTopology, NodeAutoscaler, Tool
 from advisor.recommend.answers.applying import Answer, AnswerContext
 from advisor.recommend.answers.estimates import list_estimates
 from advisor.recommend.answers.given import AUTOSCALER, COMMITMENT, MANAGED, TOOL, Given, read_given
 from advisor.recommend.answers.patches import apply_patch, build_patch
-from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS, loses_answer
+from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS, ETCD_TOPOLOGY, loses_answer
 from advisor.recommend.derivation.nodes import NodeRequest, size_nodes
 from advisor.recommend.derivation.starting_design import build_starting_design
 from advisor.recommend.edits.fix_answers import is_count
@@ -54,15 +55,30 @@ def record_answer_in_design(before: Design, after: Design, answer: Answer) -> De
     if not has_derived_architecture(before):
         defaults = [path for path in NEW_INGRESS_DEFAULTS if is_derived(before, path)]
         estimates = [path for path in list_estimates(before) if path != answer.decision.path]
-        return record_estimates(after, [*estimates, *defaults])
+        tool = [TOOL] if _is_tool_forced_by_etcd(before, after, answer) else []
+        return record_estimates(after, [*estimates, *defaults, *tool])
     fields = _list_fields_with_answer(before, answer)
     if answer.decision.id not in MOVING_QUESTIONS:
         fields -= _list_overridden_fields(before, after, fields, answer)
-    if after.provisioner.tool != before.provisioner.tool:
+    if _is_tool_forced_by_etcd(before, after, answer):
+        return record_given_fields(after, fields)
+    # A CNI that leaves EKS leads to kops, as a self-managed control plane does by itself.
+    follows_cni = answer.decision.id == "cni" and before.control_plane.managed and uses_kops(after)
+    if after.provisioner.tool != before.provisioner.tool and not follows_cni:
         fields.add(TOOL)  # the user was told of the switch, so it stays
     if after.control_plane.managed != before.control_plane.managed:
         fields.add(MANAGED)
     return record_given_fields(after, fields)
+
+
+def _is_tool_forced_by_etcd(before: Design, after: Design, answer: Answer) -> bool:
+    """Return whether ``after`` has its tool only because its etcd is external."""
+    path = answer.decision.path
+    if after.etcd.topology is not EtcdTopology.DEDICATED or path == TOOL:
+        return False
+    if after.provisioner.tool is before.provisioner.tool:
+        return is_derived(before, TOOL)
+    return path == ETCD_TOPOLOGY
 
 
 def read_given_with_answer(

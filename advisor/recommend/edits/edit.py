@@ -10,20 +10,35 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.changes.update_behavior import keep_control_plane_zones
+from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.needs.stated_pods import STATED_POD_FIELDS
 from advisor.decisions.offers import is_option_possible
 from advisor.model.changes import Changes, apply_changes
-from advisor.model.derived_fields import has_derived_architecture, is_field, list_given_fields
+from advisor.model.derived_fields import (
+    has_derived_architecture,
+    is_derived,
+    is_field,
+    list_given_fields,
+)
 from advisor.model.design import Design, cluster_exists
 from advisor.model.needs.frameworks import FRAMEWORKS_FIELD
 from advisor.model.queries.ingress_traffic import retire_unused_defaults
 from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.sections.company import COMPANY_FIELDS
+from advisor.model.vocabulary import EtcdTopology, Tool
 from advisor.plan.capacity.required_sizes import must_keep_spare_nodes, must_survive_zone_outage
-from advisor.recommend.answers.applying import Answer, AnswerApplier, AnswerContext
+from advisor.recommend.answers.applying import Answer, AnswerApplier, AnswerContext, get_question
 from advisor.recommend.answers.estimates import mark_default_estimates
-from advisor.recommend.answers.given import BUDGET, Given, Holder, follows_from_answers, read_given
+from advisor.recommend.answers.given import (
+    BUDGET,
+    TOOL,
+    Given,
+    Holder,
+    follows_from_answers,
+    read_given,
+)
 from advisor.recommend.answers.node_counts import follow_changes
+from advisor.recommend.answers.provisioners import ETCD_TOPOLOGY
 from advisor.recommend.concessions import (
     describe_changed_concessions,
 )
@@ -186,19 +201,29 @@ class _Editor:
         is_new = not answer.holds_in(design)
         if self._run.is_preset and is_new and decision.path.startswith(_WORKLOAD):
             design = mark_default_estimates(design, self._catalog)
+        releases_tool = self._releases_forced_tool(design, answer)
         if not (has_derived_architecture(design) and is_field(decision.path)):
             self.design = self._apply(design, answer)
+            if releases_tool and is_self_managed_stack(self.design):
+                self.design = self._apply(self.design, Answer(get_question("tool"), Tool.KOPS))
             return
         before = release_for_answer(design, decision.path, value) if is_new else design
         before = restore_vpc(before, answer)
-        if self._run.keeps_answers:
+        if self._run.keeps_answers or releases_tool:
             before = restore_answers(before, answer, self._derive)
         after = self._apply(before, answer)
-        if self._run.keeps_answers or decision.id in MOVING_QUESTIONS:
+        if self._run.keeps_answers or decision.id in (*MOVING_QUESTIONS, "etcd-topology"):
             after = set_answers_aside(before, after, answer, self._catalog)
         elif decision.path == FRAMEWORKS_FIELD:
             after = follow_frameworks(before, after, answer, self._catalog)
         self.design = after
+
+    def _releases_forced_tool(self, design: Design, answer: Answer) -> bool:
+        """Return whether the answer gives up the external etcd that alone chose the tool."""
+        if answer.decision.path != ETCD_TOPOLOGY or answer.holds_in(design):
+            return False
+        is_external = design.etcd.topology is EtcdTopology.DEDICATED
+        return is_external and is_derived(design, TOOL) and not cluster_exists(design)
 
     def _apply(self, design: Design, answer: Answer) -> Design:
         decision, _, pool = answer
@@ -207,6 +232,9 @@ class _Editor:
             is_chosen = decision.id == "autoscaler" or ("autoscaler", None) in self._run.fixed
             if follows_from_answers(design) and not is_chosen:
                 result = replace_unusable_karpenter(design, result, self._catalog)
+            earlier = self._applier.find_withdrawal(answer)
+            if decision.path == ETCD_TOPOLOGY and earlier and result == earlier.before:
+                design = result  # this brings back the earlier tool, and forces none
             return record_answer_in_design(design, result, answer)
         patched = design
         if not answer.holds_in(design):
@@ -217,8 +245,8 @@ class _Editor:
         return self._derive(given)
 
     def _derives_after(self, answer: Answer, design: Design) -> bool:
-        """Without ``keeps_answers``, only another node platform has its nodes planned again."""
-        if self._run.keeps_answers:
+        """Without ``keeps_answers``, only another platform has its nodes planned again."""
+        if self._run.keeps_answers or self._releases_forced_tool(design, answer):
             return True
         is_switch = answer.decision.id == "autoscaler" and not answer.holds_in(design)
         return is_switch and is_option_possible(answer.decision, answer.value, design)

@@ -49,7 +49,9 @@ def list_unregulated_settings(design: Design, catalog: Catalog) -> dict[str, Val
     if has_derived_architecture(design):
         given = read_given(design, list_given_fields(design) - {FRAMEWORKS_FIELD})
     else:
-        given = Given(Design(name=design.name), frozenset())
+        # The presets for production have GuardDuty without a framework.
+        own = {"security.runtime_monitoring": design.security.runtime_monitoring}
+        given = Given(Design(name=design.name), frozenset()).add(own)
     given = given.add({path: paths.get_plain(design, path) for path in _DECIDING_FIELDS})
     plain = build_starting_design(given, catalog).design
     missed = _list_pending_fields(design)

@@ -22,7 +22,7 @@ from advisor.model.derived_fields import (
     record_given_fields,
     update_origin,
 )
-from advisor.model.design import Design, SetAside
+from advisor.model.design import Design, SetAside, cluster_exists
 from advisor.model.queries.node_zones import count_node_zones
 from advisor.model.vocabulary import EtcdTopology, Tool
 from advisor.recommend.answers.applying import Answer
@@ -73,6 +73,8 @@ def restore_answers(design: Design, answer: Answer, derive: Callable[[Given], De
     entry = design.origin.set_aside.get(path)
     if entry is None or path == _VPC or answer.holds_in(design):
         return design
+    if path == "etcd.topology" and cluster_exists(design):
+        return design  # the cluster holds the tool that built it
     if answer.value == Tool.CAPA and entry.values.get("etcd.topology") == EtcdTopology.DEDICATED:
         return design  # Cluster API accepts external etcd, but does not create it
     fields = list(filter(is_field, entry.values))

@@ -7,12 +7,12 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.decisions.prerequisites import lacks_gateway_to_share
-from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import NatMode
 from advisor.recommend.options.option_rows import OptionRow, list_new_findings
+from advisor.recommend.ranking.price_split import price_on_workers_of
 from advisor.rules.order import sort_findings
 
 _ONE_BILLED_GATEWAY: Final = {
@@ -38,13 +38,8 @@ def assume_shared_gateway(row: OptionRow, evaluate: Callable[[Design], Evaluatio
     return replace(row, evaluation=evaluation, with_prerequisite=shared)
 
 
-def price_on_same_nodes(row: OptionRow, evaluate: Callable[[Design], Evaluation]) -> OptionRow:
+def price_on_same_nodes(row: OptionRow) -> OptionRow:
     """Keep the charges that follow the node count, such as logs, out of an option's price."""
-    if row.design is None or not row.cost_change.nodes_usd:
+    if row.evaluation is None or not row.cost_change.nodes_usd:
         return row
-    pools = paths.get_plain(row.baseline.design, "nodes.pools")
-    try:
-        held = evaluate(paths.replace(row.design, {"nodes.pools": pools}))
-    except AdvisorError:  # the option rules out these node groups
-        return row
-    return replace(row, on_same_nodes=held)
+    return replace(row, on_same_nodes=price_on_workers_of(row.baseline, row.evaluation))

@@ -8,6 +8,7 @@ from enum import StrEnum
 from typing import Final, NamedTuple
 
 from advisor.decisions.offers import Provisioner, sketch_switched_design
+from advisor.decisions.questions.zone_count import choose_zones
 from advisor.decisions.wording.eviction_wording import describe_spot_interruption
 from advisor.errors import AdvisorError
 from advisor.model import paths
@@ -19,7 +20,8 @@ from advisor.model.derived_fields import (
     update_origin,
 )
 from advisor.model.design import Design
-from advisor.model.queries.zone_goals import CAPACITY_FIELD
+from advisor.model.queries.workload_kinds import has_databases
+from advisor.model.queries.zone_goals import CAPACITY_FIELD, has_zone_outage_goal
 from advisor.model.sections.shapes import has_only_totals
 from advisor.model.vocabulary import Environment, Purchase, Tool, ZoneLossCapacity
 from advisor.plan.capacity.required_sizes import must_keep_spare_nodes
@@ -46,6 +48,7 @@ from advisor.text import pluralize
 
 SAVINGS_PLAN: Final = {COMMITMENT: Purchase.COMPUTE_SAVINGS_PLAN_1Y.value}
 _PODS: Final = "workload.pods"
+_ZONES: Final = "placement.zones"
 _MOST_FURTHER_SHARE: Final = Decimal("0.1")
 _MOST_FURTHER_USD: Final = 100
 """About the most that fitting again saves after a change which allows no further Spot nodes."""
@@ -60,6 +63,7 @@ class Wish(StrEnum):
     INTERRUPTIONS = "protection from Spot interruptions"
     COMMITMENT = "paying without a commitment"
     LEAN = "the production defaults"
+    THIRD_ZONE = "the third AZ"
     EKS = "EKS"
     X86 = "x86 nodes"
     AVAILABILITY = "the availability"
@@ -70,7 +74,7 @@ class Wish(StrEnum):
     SIZE = "the size"
 
 
-_PRICED_FIRST: Final = (Wish.COMMITMENT, Wish.X86, Wish.ZONE, Wish.LEAN, Wish.EKS)
+_PRICED_FIRST: Final = (Wish.COMMITMENT, Wish.X86, Wish.ZONE, Wish.THIRD_ZONE, Wish.LEAN, Wish.EKS)
 """These leave the concessions about as they are, so one derivation shows that they fall short."""
 
 
@@ -225,6 +229,10 @@ def _iter_goal_relaxations(given: Given, design: Design) -> Iterator[_Relaxation
 
 def _iter_other_designs(given: Given, ideal: Design) -> Iterator[_Relaxation]:
     """Yield what is the user's decision, so that no budget makes it."""
+    if _keeps_third_zone_for_databases(given, ideal):
+        explanation = "In 2 AZs, a replicated database can lose its quorum when one fails."
+        zones = {_ZONES: choose_zones(ideal, 2)}
+        yield _Relaxation(Wish.THIRD_ZONE, "2 AZs, at the risk of quorum", explanation, zones)
     if lean := list_lean_answers(ideal, given):
         explanation = "An AZ outage can take the workloads down, and less is monitored."
         yield _Relaxation(Wish.LEAN, "Lean production", explanation, lean)
@@ -242,6 +250,12 @@ def _iter_other_designs(given: Given, ideal: Design) -> Iterator[_Relaxation]:
                 describe_spot_interruption(ideal),
                 {SPOT_SHARE: share},
             )
+
+
+def _keeps_third_zone_for_databases(given: Given, design: Design) -> bool:
+    is_open = design.control_plane.managed and _ZONES not in given.values
+    needs_quorum = has_databases(design.workload) and has_zone_outage_goal(design)
+    return is_open and needs_quorum and len(design.placement.zones) == 3
 
 
 def pays_on_demand(design: Design) -> bool:

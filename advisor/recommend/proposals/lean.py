@@ -20,7 +20,7 @@ from advisor.recommend.ranking.preferences import get_threshold
 _ZONE_GOAL: Final = "goals.survive_zone_loss"
 _NAT: Final = "network.nat.mode"
 _FLOW_LOGS: Final = "network.flow_logs"
-_SWITCHES: Final = (_ZONE_GOAL, "security.runtime_monitoring", _FLOW_LOGS)
+_SWITCHES: Final = (_ZONE_GOAL, _FLOW_LOGS)
 _MOST_SHARE: Final = Decimal("0.85")
 """A smaller saving is not worth what the design gives up."""
 

@@ -17,14 +17,14 @@ from advisor.decisions.wording.eviction_wording import (
 )
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
-from advisor.model.vocabulary import NodeAutoscaler, ScenarioId, WorkloadKind
+from advisor.model.vocabulary import NodeAutoscaler, ScenarioId
 from advisor.plan.addresses.address_plan import plan_addresses
 from advisor.plan.capacity.comparison import compute_cluster_capacity
 from advisor.plan.kubernetes_version import describe_expired_version
 from advisor.plan.pods.workloads import get_default_pod_requests
 from advisor.recommend.answers.estimates import find_closest_workload_profile
-from advisor.recommend.answers.given import TOOL
-from advisor.recommend.concessions import NO_SPARE_NODES, TWO_ZONES
+from advisor.recommend.answers.given import TOOL, Holder
+from advisor.recommend.concessions import NO_SPARE_NODES
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derivation_result import Derivation
 from advisor.recommend.edits.edit import edit
@@ -45,6 +45,7 @@ from advisor.recommend.proposals.budget_offers import (
     pays_on_demand,
 )
 from advisor.recommend.proposals.confirmation import ADDED_NODES_NOTE, confirm_scheduling
+from advisor.recommend.proposals.pod_sizes import PodSizeTotal, price_pod_sizes
 from advisor.recommend.proposals.titles import LEAN, Proposal, assign_titles
 from advisor.recommend.ranking.ordering import Candidate
 from advisor.recommend.ranking.platform_names import (
@@ -79,6 +80,7 @@ _NEVER_STATED: Final = (
     Wish.SIZE,
     Wish.COMMITMENT,
     Wish.LEAN,
+    Wish.THIRD_ZONE,
     Wish.EKS,
     Wish.INTERRUPTIONS,
 )
@@ -138,6 +140,9 @@ class Proposals:
     """What the recommended design gives up for the budget, or why it is not the cheapest."""
     lean: Proposal | None = None
     """For a small production workload: a design that gives up goals which were only assumed."""
+    list_pod_size_totals: Callable[[], tuple[PodSizeTotal, ...]] = field(
+        default=tuple, repr=False, compare=False
+    )
 
     @property
     def confirmed(self) -> Proposals:
@@ -153,6 +158,11 @@ class Proposals:
     def best_by_platform(self) -> tuple[Proposal, ...]:
         """The design to choose on each platform, whatever the budget. Derived on first use."""
         return self.list_best_by_platform()
+
+    @cached_property
+    def pod_size_totals(self) -> tuple[PodSizeTotal, ...]:
+        """The first design's total for other pod sizes than the guess. Derived on first use."""
+        return self.list_pod_size_totals()
 
     @property
     def recommended(self) -> Proposal | None:
@@ -228,6 +238,7 @@ def propose(
         notes=notes,
         list_best_by_platform=partial(_list_best_by_platform, alternatives, fitting),
         list_platforms=partial(_list_cheapest_by_platform, alternatives),
+        list_pod_size_totals=partial(price_pod_sizes, alternatives, catalog),
         graviton_saving_usd=_compute_graviton_saving(alternatives) if has_graviton_saving else None,
         trade_off=f"{proposals.trade_off} {_offer_savings_plan(best, context)}".strip(),
         lean=_propose_lean(alternatives, catalog) if fitting else None,
@@ -362,9 +373,6 @@ def _describe_concessions(best: Derivation) -> str:
     if NO_SPARE_NODES in best.design.origin.conceded:
         outage = best.evaluation.scenarios[ScenarioId.ZONE]
         sentences.append(f"In an AZ outage, {outage.cause}.")
-    has_databases = WorkloadKind.DATABASES in best.design.workload.runs
-    if has_databases and TWO_ZONES in best.design.origin.conceded:
-        sentences.append("In 2 AZs, a replicated database can lose its quorum when one fails.")
     known = Candidate("", best.without_budget).problems
     for rule, finding in best.candidate.problems.items():
         if rule not in known:
@@ -373,17 +381,22 @@ def _describe_concessions(best: Derivation) -> str:
 
 
 def _offer_savings_plan(best: Derivation, context: DerivationContext) -> str:
-    """Price the way to meet the budget without any concession, if a commitment is one."""
+    """Price the recommendation for a commitment, if that needs fewer concessions."""
     ideal = best.without_budget.design
     if not best.concessions or best.exceeds_budget or not pays_on_demand(ideal):
         return ""
-    covered = edit(ideal, [SAVINGS_PLAN], context).require_derivation()
-    if covered.evaluation.bill.unpriced:
+    # With one concession, only a design without any is better, so nothing needs fitting.
+    release = [Holder.BUDGET] if best.concessions[1:] else []
+    covered = edit(ideal, [SAVINGS_PLAN], context, release=release).require_derivation()
+    is_better = set(covered.concessions) < set(best.concessions) and not covered.exceeds_budget
+    if not is_better or covered.evaluation.bill.unpriced:
         return ""
-    verdict = "is still over the budget" if covered.exceeds_budget else "also fits"
+    design = "the design without concessions"
+    if covered.concessions:
+        design = f"a design that only {join_words(covered.concessions)}"
     return (
-        "With a one-year Compute Savings Plan, the design without concessions costs "
-        f"{format_whole_dollars(covered.total)}/month, and {verdict}."
+        f"With a one-year Compute Savings Plan, {design} costs "
+        f"{format_whole_dollars(covered.total)}/month, and also fits."
     )
 
 

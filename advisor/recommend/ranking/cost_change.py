@@ -132,10 +132,15 @@ def compute_own_cost_change(
         or old.control_plane.managed != new.control_plane.managed
         or (old.autoscaling.engine != new.autoscaling.engine and not has_budget)
     )
-    if is_about_nodes or _list_nodes(old) == _list_nodes(new):
+    if is_about_nodes or have_same_workers(old, new):
         return change
     own_usd = change.priced_usd - compute_node_cost_change(before, after)
     return change._replace(priced_usd=own_usd, between_totals=None)
+
+
+def have_same_workers(one: Design, other: Design) -> bool:
+    """Return whether the node groups agree in their instance types, sizes and use of Spot."""
+    return _list_nodes(one) == _list_nodes(other)
 
 
 def _list_nodes(design: Design) -> list[tuple[object, ...]]:

@@ -28,6 +28,7 @@ from advisor.recommend.ranking.ordering import (
 )
 from advisor.recommend.ranking.reasons import describe_advantage, describe_cost, explain_choice
 from advisor.recommend.ranking.requirements import BUDGET, REGULATED
+from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioId
 from advisor.text import format_whole_dollars
 
@@ -54,7 +55,7 @@ class Verdict(NamedTuple):
     """Which design to choose, and why."""
 
     winner: int | None
-    """The index of the best design. None if the designs are equivalent or not comparable."""
+    """The index of the best design. None if the designs are equivalent, unfit or not comparable."""
     reason: str
     criterion: Criterion
     comparable: bool = True
@@ -76,6 +77,12 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
         return _decline("The designs are environments of one system, which run side by side.")
     if obstacle := _explain_different_needs(candidates):
         return _decline(f"{obstacle}, so none is the best.")
+    if all(map(_is_unfit, candidates)):
+        return Verdict(None, "Every design misses a goal and has errors.", Criterion.REQUIREMENTS)
+    return _choose_among_comparable(candidates)
+
+
+def _choose_among_comparable(candidates: Sequence[Candidate]) -> Verdict:
     winner, failed = find_best(candidates), choose(candidates).failed
     for other in candidates:
         removed = describe_removed_capabilities(other.evaluation.design, winner.evaluation.design)
@@ -108,6 +115,11 @@ def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) 
     summary = " ".join([f"{_summarize_win(winner, rivals)}.", *conditions])
     position = candidates.index(winner)
     return Verdict(position, reason, test.criterion, summary=summary, baseline=position)
+
+
+def _is_unfit(candidate: Candidate) -> bool:
+    misses_goal = candidate.missed_goals or candidate.exceeds_budget
+    return bool(misses_goal and candidate.count_problems(Severity.ERROR))
 
 
 def _find_compliant_among_tied(best: Candidate, rivals: Sequence[Candidate]) -> Candidate | None:

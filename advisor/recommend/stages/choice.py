@@ -28,6 +28,8 @@ class Choice(NamedTuple):
     """For a fallback, the field that its reason blames for ruling out the better choice."""
     detail: str = ""
     """Whole sentences that did not decide, such as what the user should do next."""
+    is_forced: bool = False
+    """Whether another answer leaves only this one, which is then no recommendation."""
 
     @property
     def full_reason(self) -> str:

@@ -39,7 +39,7 @@ def choose_type_for_tool(design: Design) -> Iterator[Choice]:
     tool = design.provisioner.tool
     if tool in _SELF_MANAGED_ONLY and not design.goals.needs_control_plane_access:
         reason = f"You chose {name_tool(tool)}, which builds only self-managed control planes."
-        yield Choice(False, reason, rival=True)
+        yield Choice(False, reason, is_forced=True)
 
 
 def choose_tool(design: Design) -> Iterator[Choice]:

@@ -10,6 +10,7 @@ from advisor.decisions.patches.region_changes import describe_zone_limit
 from advisor.decisions.questions.zone_count import has_third_zone
 from advisor.model.design import Design
 from advisor.model.queries.protections import wants_waf
+from advisor.model.queries.workload_kinds import has_databases
 from advisor.model.sections.shapes import PodShape
 from advisor.model.vocabulary import Environment, RegionMode, ScenarioId
 from advisor.plan.regions.failover import has_volumes
@@ -55,8 +56,7 @@ def choose_zone_count(design: Design) -> Iterator[Choice]:
 
 def _choose_zone_count_for_goals(design: Design) -> Iterator[Choice]:
     is_self_managed = not design.control_plane.managed
-    has_replicas = any(application.replicated for application in design.workload.applications)
-    if must_survive_zone(design) and (is_self_managed or has_replicas):
+    if must_survive_zone(design) and (is_self_managed or has_databases(design.workload)):
         subject = "etcd" if is_self_managed else "A replicated database"
         reason = f"{_describe_zone_goal(design)} {subject} needs 3 AZs to keep quorum if one fails."
         yield prefer(3, "three-zones-for-quorum", reason, rival=2)

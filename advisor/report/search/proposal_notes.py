@@ -9,6 +9,8 @@ from typing import Final, NamedTuple
 from advisor.addons.capacity import has_karpenter_node_repair
 from advisor.decisions.patches.geographies import describe_backup_location
 from advisor.decisions.wording.eviction_wording import describe_spot_interruption
+from advisor.formats.workloads import WorkloadTotals
+from advisor.model.derived_fields import has_addon_allowance
 from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.text import printable
@@ -23,12 +25,15 @@ from advisor.plan.capacity.required_sizes import must_keep_spare_nodes
 from advisor.plan.nodes.type_labels import follows_from_type
 from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_capacity
 from advisor.plan.placement.simulation import Method, list_size_checks
+from advisor.plan.pods.estimate_allowance import can_absorb_ingress
 from advisor.recommend.layouts import uses_spot
 from advisor.recommend.proposals.proposing import DesignRequirements, Proposal, Proposals
+from advisor.recommend.proposals.shortlist import list_omitted_platforms
+from advisor.recommend.ranking.platform_names import label_platform
 from advisor.scheduling import PendingCause, PodSet
 from advisor.scheduling.bounds import find_limit_per_node, needs_own_node
 from advisor.scheduling.eligibility import iter_label_requirements
-from advisor.text import format_count, format_remainder, format_whole_dollars
+from advisor.text import format_count, format_remainder, format_whole_dollars, join_words
 
 BACKUP_OPTION: Final = "ask --answer backup-regions"
 REPAIR_OPTION: Final = "ask --answer karpenter-node-repair"
@@ -63,6 +68,37 @@ def list_assumptions(wishes: DesignRequirements, found: Proposals) -> list[Assum
         (_describe_node_repair(found), REPAIR_OPTION),
     ]
     return [Assumption(text, option) for text, option in rows if text]
+
+
+def describe_pod_size_totals(found: Proposals, workload: WorkloadTotals) -> str:
+    """Give the totals for other pod sizes, as in ``$977 at 100m and 128Mi``; empty if none."""
+    totals = []
+    for pod, usd in found.pod_size_totals:
+        requests = [f"{pod.millicores}m"] if workload.without_cpu else []
+        if workload.without_memory:
+            requests.append(
+                f"{pod.memory_mib}Mi" if pod.memory_gib < 1 else f"{pod.memory_gib:g}Gi"
+            )
+        totals.append(f"{format_whole_dollars(usd)} at {' and '.join(requests)}")
+    shown = found.recommended or found.closest
+    has_concessions = totals and shown and shown.design.origin.conceded
+    return ", or ".join(totals) + (", with the same concessions" if has_concessions else "")
+
+
+def includes_ingress(found: Proposals) -> bool:
+    """Return whether the estimated requests include those of an ingress controller."""
+    shown = found.recommended or found.closest
+    return bool(shown and has_addon_allowance(shown.design) and can_absorb_ingress(shown.design))
+
+
+def describe_omitted_platforms(found: Proposals) -> str:
+    """Name the platforms that the budget keeps off the list; empty if there are none."""
+    names = [label_platform(each.design) for each in list_omitted_platforms(found)]
+    if not names:
+        return ""
+    return (
+        f"Not listed, because only the first design is fitted to the budget: {join_words(names)}."
+    )
 
 
 def _describe_peak(wishes: DesignRequirements) -> str:

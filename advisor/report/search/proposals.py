@@ -41,7 +41,11 @@ from advisor.report.search.figures import (
     format_figures,
 )
 from advisor.report.search.priced_assumptions import SUMMARIZED_ASSUMPTIONS, rank_assumptions
-from advisor.report.search.proposal_notes import list_assumptions, list_scheduling_notes
+from advisor.report.search.proposal_notes import (
+    includes_ingress,
+    list_assumptions,
+    list_scheduling_notes,
+)
 from advisor.report.search.scenario_matrix import build_scenario_matrix
 from advisor.report.wording import downtime
 from advisor.report.wording.controls import regulated_cost_data
@@ -224,7 +228,10 @@ def describe_request_estimates(found: Proposals, guessed: Mapping[str, int]) -> 
         for what, number in guessed.items()
         if number
     )
-    return f"Resource requests are not set, so this estimate assumes {assumed}." if assumed else ""
+    if not assumed:
+        return ""
+    ingress = " The total includes the ingress controller." if includes_ingress(found) else ""
+    return f"Resource requests are not set, so this estimate assumes {assumed}.{ingress}"
 
 
 def describe_proposal_prices(wishes: DesignRequirements, found: Proposals) -> list[str]:
@@ -427,6 +434,9 @@ def proposals_data(
             for each in found.by_platform
         ],
         "graviton_saving_usd": found.graviton_saving_usd and str(found.graviton_saving_usd),
+        "pod_size_totals": [
+            {**pod._asdict(), "monthly_usd": str(usd)} for pod, usd in found.pod_size_totals
+        ],
         "contradiction": list(found.contradiction),
         "compromises": [_serialize_compromise(each) for each in found.compromises],
     }

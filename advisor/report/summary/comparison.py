@@ -16,7 +16,7 @@ from advisor.report.cost.outlook import describe_undersizing
 from advisor.report.layout.columns import GAP
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
 from advisor.report.summary.comparison_costs import build_cost_row
-from advisor.report.summary.comparison_problems import name_rule
+from advisor.report.summary.comparison_problems import list_real_transitions, name_rule
 from advisor.report.summary.comparison_rows import (
     TableRow,
     build_finding_count_rows,
@@ -184,7 +184,7 @@ def _describe_undersizing(result: ComparisonResult, names: Sequence[str]) -> lis
 def _describe_transition_risks(table: ComparisonTable) -> list[str]:
     """Name each risk of changing the first design once, with the designs that it applies to."""
     targets: dict[str, list[str]] = {}
-    for transition in table.comparison.transitions:
+    for transition in list_real_transitions(table.comparison):
         for risk in dict.fromkeys(map(name_rule, transition.findings)):
             targets.setdefault(risk, []).append(table.names[transition.to])
     risks: dict[str, list[str]] = {}

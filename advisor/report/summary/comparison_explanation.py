@@ -12,6 +12,7 @@ from advisor.cost_causes.wording import describe_cause_as_clause, describe_cause
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.recommend import Verdict
+from advisor.recommend.ranking.price_split import describe_eks_extras, describe_split_between
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
 from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.outages import name_event
@@ -94,6 +95,17 @@ def summarize_design(
     design: Evaluation, name: str, baseline: Evaluation, baseline_name: str
 ) -> str:
     """Say what ``design`` costs against ``baseline``, and its main gain or risk."""
+    sentences = [_describe_cost_and_effect(design, name, baseline, baseline_name)]
+    if split := describe_split_between(baseline, design):
+        sentences.append(f"The difference is {split}.")
+    if extras := describe_eks_extras(baseline, design):
+        sentences.append(f"{capitalize_first(extras)}.")
+    return " ".join(sentences)
+
+
+def _describe_cost_and_effect(
+    design: Evaluation, name: str, baseline: Evaluation, baseline_name: str
+) -> str:
     cost = f"{name} {describe_cost_change(baseline, design)}"
     explanations = explain_differences([baseline, design])
     if not explanations:  # siblings are no alternatives

@@ -7,8 +7,9 @@ from collections.abc import Iterable, Sequence
 from typing import Final
 
 from advisor.actions.problem_order import ProblemKind, rank_problems
-from advisor.compare import Comparison
+from advisor.compare import Comparison, DesignTransition
 from advisor.evaluate import Evaluation
+from advisor.model.design import cluster_exists
 from advisor.model.text import printable
 from advisor.report.layout.screen import Cell, Style
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH, NOT_APPLICABLE, TableRow
@@ -52,9 +53,14 @@ def build_problem_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
     return _build_rule_rows([list_own_problems(each, evaluations) for each in evaluations])
 
 
+def list_real_transitions(comparison: Comparison) -> Sequence[DesignTransition]:
+    """Return the changes from the first design to the others, if a cluster runs that design."""
+    return comparison.transitions if cluster_exists(comparison.evaluations[0].design) else ()
+
+
 def build_transition_rows(comparison: Comparison) -> list[TableRow]:
     """Return a row for each risk of changing a cluster that runs the first design."""
-    findings = {transition.to: transition.findings for transition in comparison.transitions}
+    findings = {each.to: each.findings for each in list_real_transitions(comparison)}
     positions = range(len(comparison.evaluations))
     rows = _build_rule_rows([findings.get(position, ()) for position in positions])
     return [row._replace(cells=(Cell("running"), *row.cells[1:])) for row in rows]

@@ -12,6 +12,7 @@ from advisor.report.summary.trade_offs import describe_outcome
 from advisor.report.wording.scenarios import describe_impact, name_failure
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioId, ScenarioResult
+from advisor.scenarios.failure_tolerance import Tolerance, measure_tolerance
 from advisor.text import lowercase_first
 
 MAX_VALUE_LENGTH: Final = 300
@@ -77,6 +78,26 @@ def build_overhead_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
     cells = tuple(Cell(str(len(e.own_work))) for e in evaluations)
     details = tuple(", ".join(part.label for part in e.own_work) or "none" for e in evaluations)
     return [TableRow("Self-managed components", cells, details)] if len(set(cells)) > 1 else []
+
+
+def build_tolerance_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
+    """Return how many control plane nodes and etcd members may fail, where that differs."""
+    tolerances = [measure_tolerance(each.scenarios.cluster) for each in evaluations]
+    by_label = {
+        "Control plane nodes that may fail": [each.nodes if each else None for each in tolerances],
+        "etcd members that may fail": [each.members if each else None for each in tolerances],
+    }
+    return [
+        TableRow(label, tuple(map(_describe_tolerance, values, evaluations)))
+        for label, values in by_label.items()
+        if len(set(filter(None, values))) > 1
+    ]
+
+
+def _describe_tolerance(tolerance: Tolerance | None, evaluation: Evaluation) -> Cell:
+    if tolerance is None:
+        return Cell("managed by AWS" if evaluation.design.control_plane.managed else "unknown")
+    return Cell(str(tolerance))
 
 
 def build_scenario_rows(

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import Final, NamedTuple
 
-from advisor.compare import Comparison, sum_environments
+from advisor.compare import Comparison, sum_siblings
 from advisor.model.text import printable
 from advisor.recommend import choose_design
 from advisor.report.summary.comparison_costs import build_cost_rows, build_total_rows
@@ -24,6 +24,7 @@ from advisor.report.summary.comparison_rows import (
     TableRow,
     build_overhead_rows,
     build_scenario_rows,
+    build_tolerance_rows,
 )
 from advisor.report.wording.gaps import describe_compared_gaps
 from advisor.report.wording.siblings import describe_combined_cost
@@ -85,6 +86,7 @@ class ComparisonTable:
     def main_rows(self) -> list[TableRow]:
         """The totals, the goals and the answers that differ."""
         rows = [*build_total_rows(self._evaluations), *build_goal_rows(self._evaluations)]
+        rows += build_tolerance_rows(self._evaluations)
         if has_errors(self._evaluations):
             rows.append(build_problem_count_row(self._evaluations))
         return rows + self._main_answers
@@ -92,7 +94,7 @@ class ComparisonTable:
     @cached_property
     def sentences(self) -> dict[int, str]:
         """By position, how each design differs from the baseline. Siblings have no sentences."""
-        if sum_environments(self._evaluations):
+        if sum_siblings(self._evaluations):
             return {}
         baseline, baseline_name = self._evaluations[self.baseline], self.names[self.baseline]
         lead = f"Compared with {baseline_name}, " if self.verdict.winner is None else ""
@@ -108,7 +110,7 @@ class ComparisonTable:
     def notes(self) -> list[str]:
         """What holds for all designs."""
         notes = []
-        if combined := sum_environments(self._evaluations):
+        if combined := sum_siblings(self._evaluations):
             notes.append(describe_combined_cost(combined))
         if not self._main_answers:
             notes.append(SAME_DECISIONS)

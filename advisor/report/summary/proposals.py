@@ -10,13 +10,16 @@ from advisor.formats.workloads import WorkloadTotals
 from advisor.model.vocabulary import Purchase, ScenarioId
 from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.proposals.budget_offers import Offer, Wish
-from advisor.recommend.proposals.proposing import DesignRequirements, Proposal, Proposals
+from advisor.recommend.proposals.proposing import Proposal, Proposals
 from advisor.recommend.proposals.titles import LEAN
+from advisor.recommend.ranking.price_split import describe_eks_extras
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
 from advisor.report.search.priced_assumptions import SUMMARIZED_ASSUMPTIONS, rank_assumptions
 from advisor.report.search.proposal_notes import (
     BACKUP_OPTION,
     REPAIR_OPTION,
+    describe_omitted_platforms,
+    describe_pod_size_totals,
     list_assumptions,
     list_manifest_changes,
 )
@@ -31,7 +34,6 @@ from advisor.report.summary.total_caveats import describe_incomplete_prices
 from advisor.report.summary.trade_offs import describe_scenario_differences
 from advisor.report.wording.controls import describe_regulated_cost
 from advisor.report.wording.designs import (
-    describe_excess,
     list_network_savings,
     summarize_difference,
 )
@@ -39,7 +41,7 @@ from advisor.report.wording.lean import describe_lean_losses
 from advisor.report.wording.open_needs import describe_open_needs
 from advisor.report.wording.routing_offer import describe_routing_offer
 from advisor.report.wording.totals import format_total
-from advisor.text import format_dollars, join_sentences, join_words, pluralize
+from advisor.text import capitalize_first, format_dollars, join_sentences, join_words, pluralize
 
 _RISK_OPTIONS: Final = (BACKUP_OPTION, REPAIR_OPTION)
 """The options whose assumptions can rule a design out, whatever they cost."""
@@ -47,6 +49,7 @@ _OFFER_OPTIONS: Final = {
     Wish.ON_DEMAND: "remove --no-spot",
     Wish.COMMITMENT: f"add --commitment {Purchase.COMPUTE_SAVINGS_PLAN_1Y}",
     Wish.EKS: "add --tool kops",
+    Wish.THIRD_ZONE: "give the same answers in the wizard",
     Wish.LEAN: "give the same answers in the wizard",
     Wish.INTERRUPTIONS: "give the same answers in the wizard",
     Wish.X86: "add --graviton",
@@ -70,12 +73,13 @@ def summarize_proposals(result: ProposalResult, screen: Screen, *, name: str | N
     else:
         action = _describe_offer_options(found)
     notes: tuple[str | Cell, ...] = (
+        describe_omitted_platforms(found),
         join_sentences(
             f"Sized for {describe_requirements(requirements)}.",
             describe_request_estimates(found, result.estimated_pods),
             _describe_stated_requests(result.workload),
         ),
-        _describe_assumptions(requirements, found),
+        _describe_assumptions(result),
         *result.notes_on_defaults,
         describe_regulated_cost(shown.evaluation) if shown else "",
         describe_routing_offer(shown.evaluation) if shown else "",
@@ -158,6 +162,8 @@ def _describe_difference(baseline: Proposal, proposal: Proposal) -> Cell:
         savings = list_network_savings(proposal.design, baseline.design)
         lead = ". ".join((describe_proposal_nodes(proposal), *savings))
     scenarios = describe_scenario_differences(baseline.evaluation, proposal.evaluation)
+    if extras := describe_eks_extras(baseline.evaluation, proposal.evaluation):
+        lead += f". {capitalize_first(extras)}"
     return Cell(join_sentences(f"{lead}.", *scenarios) if scenarios else lead)
 
 
@@ -174,15 +180,20 @@ def _describe_saving(
         if names := [name for name, saved in unlisted.items() if saved == design]:
             rows.append(f"{number} as {join_words(names)}")
             unlisted = {name: saved for name, saved in unlisted.items() if name not in names}
-        elif not design.control_plane.managed and not describe_excess(proposal.evaluation):
+        elif not design.control_plane.managed:
             hints.append(f"To save {number}, add --tool {design.provisioner.tool}.")
     others = f"Also saving {join_words(list(unlisted))}, which -v shows." if unlisted else ""
     return join_sentences(f"Saving {'; '.join(rows)}.", others, *hints)
 
 
-def _describe_assumptions(requirements: DesignRequirements, found: Proposals) -> str:
+def _describe_assumptions(result: ProposalResult) -> str:
     """Name the most expensive assumptions, each with the option that changes it."""
-    priced = "; ".join(map(str, rank_assumptions(found)[:SUMMARIZED_ASSUMPTIONS]))
+    found, requirements = result.proposals, result.requirements
+    ranked = list(map(str, rank_assumptions(found)[:SUMMARIZED_ASSUMPTIONS]))
+    if totals := describe_pod_size_totals(found, result.workload):
+        option = "set the requests" if result.workload.read else "--vcpus, --memory"
+        ranked.insert(0, f"the guessed pod size, for a total of {totals} ({option})")
+    priced = "; ".join(ranked)
     risks = (each for each in list_assumptions(requirements, found) if each.option in _RISK_OPTIONS)
     is_on_demand = requirements.commitment is Purchase.ON_DEMAND
     return join_sentences(

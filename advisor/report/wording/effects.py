@@ -50,18 +50,24 @@ def describe_option(row: OptionRow, *, name_problems: bool = False) -> str:
         return describe_effect(ChangeEffect(refused=needs or row.refused))
     if row.is_current:
         current = describe_effect(ChangeEffect(unchanged=True))
-        return " · ".join(filter(None, (current, describe_setup(row))))
+        return " · ".join(filter(None, (current, describe_setup(row), _describe_tolerance(row))))
     effect = replace(compute_effect(row.baseline, row.evaluation), price=row.cost_change)
     parts = [
+        "needs a new cluster" if row.replaces_cluster else "",
         describe_setup(row),
         *_describe_cost(effect),
         row.price_note,
+        _describe_tolerance(row),
         "" if row.option.switches_to or row.with_prerequisite else needs,
         *_describe_resilience(effect),
         *_describe_new_findings(row.caused_problems, name_problems=name_problems),
         *_count_findings(row.solved_problems, "resolved"),
     ]
     return " · ".join(filter(None, parts)) or "no change"
+
+
+def _describe_tolerance(row: OptionRow) -> str:
+    return f"may fail: {row.tolerance}" if row.tolerance else ""
 
 
 def _describe_resilience(effect: ChangeEffect) -> Iterator[str]:

@@ -25,7 +25,6 @@ def list_lean_losses(lean: Design, first: Design) -> list[str]:
         "a third AZ": count_node_zones(lean) < count_node_zones(first),
         "a third node": _count_nodes(lean) < _NODES_FOR_PRODUCTION <= _count_nodes(first),
         "a NAT gateway in each AZ": lean.network.nat.mode is not first.network.nat.mode,
-        "GuardDuty": lean.security.runtime_monitoring != first.security.runtime_monitoring,
         "VPC Flow Logs": lean.network.flow_logs != first.network.flow_logs,
     }
     return [name for name, is_lost in losses.items() if is_lost]

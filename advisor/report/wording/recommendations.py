@@ -13,15 +13,22 @@ from advisor.decisions.patches.autoscaler_switch import can_export_karpenter
 from advisor.decisions.wording.field_titles import name_field
 from advisor.evaluate import Evaluation
 from advisor.model import paths
-from advisor.model.derived_fields import has_derived_architecture, is_derived, list_given_fields
+from advisor.model.derived_fields import (
+    has_addon_allowance,
+    has_derived_architecture,
+    is_derived,
+    list_given_fields,
+    remove_record,
+)
 from advisor.model.design import Design, is_imported
-from advisor.model.vocabulary import NodeAutoscaler
+from advisor.model.vocabulary import EtcdTopology, NodeAutoscaler
 from advisor.plan.capacity.required_sizes import compute_size_increases
+from advisor.plan.pods.addon_pods import list_addon_shapes
 from advisor.recommend import Departure, OptionRow
 from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.answers.given import AUTOSCALER, MANAGED, TOOL
 from advisor.recommend.answers.given_counts import UndersizedGroup
-from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS
+from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS, replaces_platform
 from advisor.recommend.ranking.platform_names import get_platform_name
 from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR
 from advisor.text import format_whole_dollars, join_words
@@ -91,6 +98,21 @@ def describe_changes_for_running_cluster(
         f"{', '.join(titles)}. If the cluster exists, start from the earlier design and add "
         "--answer cluster-exists=true."
     )
+
+
+def describe_platform_change(before: Design, after: Design) -> str:
+    """Say that an edit moves an existing cluster to another platform; empty if it does not."""
+    if not replaces_platform(before, after):
+        return ""
+    old, new = _name_control_plane(before), _name_control_plane(after)
+    return f"This needs a new cluster. One that runs {old} cannot change to {new}."
+
+
+def _name_control_plane(design: Design) -> str:
+    if design.control_plane.managed:
+        return "EKS"
+    etcd = "external" if design.etcd.topology is EtcdTopology.DEDICATED else "stacked"
+    return f"{name_tool(design.provisioner.tool)} with {etcd} etcd"
 
 
 def describe_leaving_eks(before: Design, after: Design, answered: Collection[str]) -> str:
@@ -187,14 +209,21 @@ def describe_new_estimates(before: Design, after: Design) -> str:
         old, new = paths.get(before, path), paths.get(after, path)
         if old != new and is_derived(after, path):
             changes.append(f"{old:,g} -> {new:,g} {unit}")
-    return f"Estimated requests: {', '.join(changes)}." if changes else ""
+    sentences = [f"Estimated requests: {', '.join(changes)}."] if changes else []
+    counted_in_full = list_addon_shapes(remove_record(before))
+    if list_addon_shapes(before) != counted_in_full and not has_addon_allowance(after):
+        sentences.append(
+            "The estimate included the CNI and the ingress controller. Their requests now count "
+            "on top of yours."
+        )
+    return " ".join(sentences)
 
 
 def describe_newer_choice(changes: Sequence[Departure], total: str, reference: str) -> str:
     """Name what today's rules would choose for a stored design, and the command that takes it."""
     listed = "; ".join(f"{c.decision.title}: {c.recommendation.label}" for c in changes)
     return (
-        f"The design keeps what an earlier version chose. A new one would get {listed}, "
+        f"The design keeps what an earlier version chose. Today's rules would give it {listed}, "
         f"for {total}. That can replace the nodes or the load balancers of a running cluster. To "
         f"take it, run: k8s-advisor ask {shlex.quote(reference)} --recommended"
     )

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
     from advisor.recommend import OptionRow
 
+NEW_CLUSTER: Final = "▲ Needs a new cluster"
 NO_EXTERNAL_ETCD: Final = "▲ Gives up external etcd"
 _STACK_WARNING: Final = f"▲ Uses CloudFormation. {STACK_GAPS}"
 
@@ -51,7 +52,7 @@ def list_consequences(
     losses = []
     if row.removes and row.design and not row.option.written:  # a written drawback is more exact
         losses = describe_losses_briefly(row.baseline.design, row.design)
-    phrases = []
+    phrases = [Content.styled(NEW_CLUSTER, WARNING)] if row.replaces_cluster else []
     if gives_up_external_etcd(row):
         phrases.append(Content.styled(NO_EXTERNAL_ETCD, WARNING))
     phrases += [

@@ -45,11 +45,11 @@ class DecisionLayout:
         if question.choices:
             table = TradeOffTable if self._has_written_trade_offs() else OptionTable
             self._table = table(question, state.previews, width, wrap_headings=not is_low)
-            self._share_lines(self._table)
+            self._share_lines(self._table, is_low=is_low)
         elif question.number:
             self._detail_height = self._take(_DETAIL_HEIGHTS[0])
 
-    def _share_lines(self, table: OptionTable) -> None:
+    def _share_lines(self, table: OptionTable, *, is_low: bool) -> None:
         fewest, most = _DETAIL_HEIGHTS
         is_entry = self._question.kind is QuestionKind.ENTRY
         if self._question.kind is QuestionKind.LIST and table.count_lines(1) > self._spare:
@@ -64,7 +64,9 @@ class DecisionLayout:
             )
         if is_entry or self._has_details():
             self._detail_height = self._take(fewest)
-        self._gap = self._take(1) if self._lead else 0
+        # The upper line of a heading is nearly empty, and a low pane needs no second such line.
+        has_gap = is_low and table.heading_height > 1
+        self._gap = self._take(1) if self._lead and not has_gap else 0
         if self._detail_height and not is_entry:
             self._detail_height += self._take(most - fewest)
         self._table_height += self._take(table.count_lines(MAX_ROW_HEIGHT) - self._table_height)

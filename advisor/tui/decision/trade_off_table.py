@@ -10,12 +10,13 @@ from textual.content import Content
 from advisor.rules import Severity
 from advisor.scenarios import Outcome
 from advisor.tui.decision.consequences import (
+    NEW_CLUSTER,
     NO_EXTERNAL_ETCD,
     describe_switch,
     gives_up_external_etcd,
     leads_to_stack,
 )
-from advisor.tui.decision.table import ASSUMED, GAP, Column, OptionTable
+from advisor.tui.decision.table import ASSUMED, GAP, MAX_ROW_HEIGHT, Column, OptionTable
 from advisor.tui.questions.question import QuestionChoice
 from advisor.tui.rendering.theme import ERROR, MUTED, SEVERITY_SYMBOLS, WARNING
 from advisor.tui.rendering.wrapping import cut_text
@@ -49,7 +50,7 @@ class TradeOffTable(OptionTable):
         choices = self._question.choices
         merits = {at: Content(c.written.good_for) for at, c in enumerate(choices) if c.written}
         good_for = Column("Good for", merits)
-        costs = self._list_costs()
+        costs = [*self._list_costs(), *self._list_tolerances()]
         total, change = costs[:1], costs[1:]
         by_scenario = self._build_scenario_columns(wrap_headings=wrap_headings)
         scenarios = list(by_scenario.values())
@@ -86,6 +87,8 @@ class TradeOffTable(OptionTable):
             return [Content.styled(f"Needs {choice.needs}", WARNING)]
         if row is not None and row.refused:
             return [Content.styled("✖ Not possible in this design", ERROR)]
+        if row is not None and row.replaces_cluster:
+            return [Content.styled(NEW_CLUSTER, WARNING)]
         if row is not None and gives_up_external_etcd(row):
             return [Content.styled(NO_EXTERNAL_ETCD, WARNING)]
         if row is not None and (severity := _rate_drawback(row)):
@@ -100,8 +103,9 @@ class TradeOffTable(OptionTable):
         return cut_text(self._list_notes(position)[0], max(1, self._notes_width))
 
     def _limit_row_height(self, position: int, usual: int) -> int:
-        is_written = self._question.choices[position].written is not None
-        return 1 if is_written and not self._fits_only_below(position) else usual
+        if self._question.choices[position].written is None:
+            return usual
+        return MAX_ROW_HEIGHT if self._fits_only_below(position) else 1
 
 
 def _rate_drawback(row: OptionRow) -> Severity | None:

@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from advisor import presets
+from advisor import api, presets
 from advisor.actions.context import Context
 from advisor.catalog import bundled
 from advisor.model import paths
@@ -37,3 +37,18 @@ def advise(session, question):
 
 def preview(session, question, value):
     return session.preview(get_question(question), value, find_group(session, question))
+
+
+def open_proposal(*, keeps_answers=True, **needs):
+    """Return a session on the recommended design, by default as the wizard opens it."""
+    return reopen(_recommend(**needs), keeps_answers=keeps_answers)
+
+
+def reopen(design, *, keeps_answers=True):
+    context = get_context()
+    return Session(design, context.evaluate, rules=context.rules, keeps_answers=keeps_answers)
+
+
+@cache
+def _recommend(**needs):
+    return api.propose(get_context(), **{"region": "us-east-1"} | needs).recommended

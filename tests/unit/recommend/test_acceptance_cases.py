@@ -227,10 +227,15 @@ WORKLOAD, AGAIN = "They run the workload and meet your goals.", "3 x m6i.large, 
         "more nodes on another platform": (
             sizes(6, 6, 6) | KARPENTER,
             (),
-            "6 x m6i.large",
+            "6 x m6i.large, without spare nodes for an AZ outage",
             WORKLOAD,
         ),
-        "another platform": (KARPENTER, (), AGAIN, "They move to the new node platform."),
+        "another platform": (
+            KARPENTER,
+            (),
+            f"{AGAIN}, without spare nodes for an AZ outage",
+            "They move to the new node platform.",
+        ),
         "other limits": (
             sizes(3, 3, 9),
             (),

@@ -316,10 +316,11 @@ def test_bars_start_in_one_column_if_they_fit(width, cells):
     assert draw_bars(TableRow("", amounts, shares=(1, 0.5, None)), width, "#") == cells
 
 
-def test_unrelated_environments_are_not_added_up():
+def test_unrelated_environments_are_added_up_only_in_json():
     table = build_table({"preset": "dev"}, {"preset": "eks-auto"})
     assert "Together" not in " ".join(table.notes)
-    assert comparison_data(table.comparison)["environments_total"] is None
+    total = sum(each.bill.total for each in table.comparison.evaluations)
+    assert comparison_data(table.comparison)["environments_total"]["monthly_usd"] == str(total)
     assert "goals." not in table.headline
 
 
@@ -373,6 +374,9 @@ def test_an_import_without_node_groups_has_unknown_answers_only_about_them():
 def test_the_risks_of_changing_a_running_cluster_are_named_once_for_all_designs():
     skipping = {"kubernetes.version": "1.36"}
     evaluations = [build({"kubernetes.version": "1.34"}), build(skipping), build(skipping)]
+    drafts = ComparisonTable(compare(evaluations, get_context().rules), "abc")
+    assert _describe_transition_risks(drafts) == build_transition_rows(drafts.comparison) == []
+    evaluations[0] = build({"kubernetes.version": "1.34", "origin.exists": True})
     table = ComparisonTable(compare(evaluations, get_context().rules), "abc")
     (sentence,) = _describe_transition_risks(table)
     assert sentence.startswith("Risks of changing a running cluster from a to b or c: ")
@@ -389,7 +393,7 @@ def test_only_exclusions_that_differ_get_a_row():
 
 def test_a_design_that_costs_more_and_fails_more_says_both():
     sentence = summarize_design(build(nodes(12) | ONE_NAT), "b", build({}), "a")
-    assert sentence.endswith("%), and its workloads are down when an AZ is down.")
+    assert "%), and its workloads are down when an AZ is down. The difference is -$" in sentence
 
 
 @pytest.mark.slow

@@ -13,6 +13,8 @@ from advisor.decisions.conditions import describe_stack, is_self_managed_stack
 from advisor.decisions.offers import name_tool
 from advisor.errors import AdvisorError
 from advisor.model.vocabulary import Tool
+from advisor.report.wording.recommendations import describe_platform_change
+from advisor.text import join_sentences
 from advisor.tui.questions.answers import describe_rejection
 from advisor.tui.screens.dialogs import Ask, DialogChoice
 
@@ -30,6 +32,7 @@ async def confirm_tool_switch(app: App[Any], row: OptionRow, title: str) -> bool
     assert row.design is not None, "an answer that is not possible switches nothing"
     own, other = (name_tool(each.provisioner.tool) for each in (row.baseline.design, row.design))
     text = f"{own} does not support this answer ({title}: {row.option.label}). {other} does."
+    text = join_sentences(describe_platform_change(row.baseline.design, row.design), text)
     if is_self_managed_stack(row.design):
         text += f" {describe_stack(row.design)}"
     choices = [

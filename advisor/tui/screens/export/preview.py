@@ -109,6 +109,7 @@ def _collect_notes(
         "Effects on the running cluster": effects,
         "Changes that the files cannot hold": unwritten,
         "Kubernetes version": ready.version_warnings if ready else [],
+        "Guessed pod size": [ready.guessed_capacity] if ready else [],
         "About your file": [ready.warning] if ready else [],
         "Imported by an earlier release": [describe_outdated_values(ready.outdated)]
         if ready

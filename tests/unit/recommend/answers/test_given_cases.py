@@ -6,6 +6,7 @@ from advisor.decisions.patches.geographies import suggest_second_region
 from advisor.model.derived_fields import (
     HELD_TAINTS,
     HELD_TYPES,
+    REQUEST_FIELDS,
     SPOT_SHARE,
     remove_record,
     update_origin,
@@ -135,11 +136,11 @@ def test_follows_from_answers(design, expected):
 
 
 def stored(*changes, given=()):
-    return update_origin(mark(eks(*changes), *given), rules_version=1)
+    return update_origin(mark(eks(*changes), *REQUEST_FIELDS, *given), rules_version=1)
 
 
 def stored_kops(*changes):
-    return update_origin(mark(kops(*changes)), rules_version=4)
+    return update_origin(mark(kops(*changes), *REQUEST_FIELDS), rules_version=4)
 
 
 CNI, KIND = "network.cni", "load_balancing.kind"
@@ -204,12 +205,12 @@ def test_a_stored_backup_region_is_kept_as_given(monkeypatch, region, is_kept):
 def test_a_design_that_cannot_be_derived_holds_nothing(monkeypatch):
     monkeypatch.setattr(stored_nodes, "derive_design", reject_workload)
     held = hold_stored_nodes(stored(), get_derivation_context())
-    assert held == mark(eks(), "addons.cert_manager")
+    assert held == mark(eks(), *REQUEST_FIELDS, "addons.cert_manager")
 
 
 def test_a_design_of_the_previous_rules_keeps_what_it_holds(monkeypatch):
     monkeypatch.setattr(stored_nodes, "derive_design", reject_workload)
-    design = update_origin(mark(eks(), held=NODES), rules_version=2)
+    design = update_origin(mark(eks(), *REQUEST_FIELDS, held=NODES), rules_version=2)
     assert hold_stored_nodes(design, get_derivation_context()).origin.held == NODES
 
 

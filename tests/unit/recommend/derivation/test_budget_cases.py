@@ -96,6 +96,7 @@ DATABASES = {"workload.runs": ["databases"]}
         "spare nodes in staging": ("no-spare-nodes", eks({"goals.environment": "staging"}), False),
         "the team's monitoring": ("prometheus", eks(), False),
         "two AZs": ("two-azs", eks(), True),
+        "two AZs for databases": ("two-azs", eks({"workload.runs": ["databases"]}), False),
         "two AZs for etcd": ("two-azs", kops(), False),
         "two AZs for etcd without an AZ goal": ("two-azs", kops(NO_ZONE_GOAL), True),
         "two AZs in place of one": ("two-azs", kops(DEVELOPMENT), False),
@@ -124,7 +125,8 @@ DATABASES = {"workload.runs": ["databases"]}
         "100 pods": ("small-control-plane", eks(DEVELOPMENT), True),
         "101 pods": ("small-control-plane", eks(DEVELOPMENT, {"workload.pods": 101}), False),
         "Karpenter": ("karpenter", eks(), True),
-        "Karpenter on kops": ("karpenter", kops(), False),
+        "Karpenter on kops": ("karpenter", kops(), True),
+        "Karpenter on kubeadm": ("karpenter", kops({"provisioner.tool": "kubeadm"}), False),
     },
 )
 def test_conditions(concession, design, is_allowed):

@@ -14,6 +14,7 @@ from advisor.recommend.answers.applying import get_question
 from advisor.recommend.layouts import uses_spot
 from advisor.report.new_design import describe_shortfall, explain_suggestion, label_suggestion
 from advisor.report.problems import format_price, name_fix, name_problem
+from advisor.report.search.proposal_notes import describe_omitted_platforms
 from advisor.savings import SavingsList
 from advisor.session import Session
 from advisor.tui.problems.details import render_warnings
@@ -67,7 +68,7 @@ def test_a_higher_budget_is_met_if_a_lower_one_is_and_the_closest_is_the_cheapes
 
 @pytest.mark.long
 def test_node_groups_come_before_spot_in_production():
-    design = propose({"pods": 400, "region": "us-east-1", "budget_usd": 5_100}).recommended
+    design = propose({"pods": 400, "region": "us-east-1", "budget_usd": 4_900}).recommended
     assert (design.autoscaling.engine, uses_spot(design)) == ("cluster-autoscaler", False)
 
 
@@ -84,7 +85,7 @@ def test_assumed_spare_nodes_go_before_spot_and_the_reason_says_so_first():
 @pytest.mark.parametrize(
     ("needs", "wish"),
     [
-        ({"pods": 700, "budget_usd": 6_000}, "EKS"),
+        ({"pods": 700, "budget_usd": 6_300, "compliance": ["pci"]}, "EKS"),
         (
             {"pods": 60, "budget_usd": 950, "runs": ["databases"]},
             "protection from Spot interruptions",
@@ -142,7 +143,7 @@ def test_a_platform_that_was_picked_over_the_closest_design_stays():
 
 @pytest.mark.long
 def test_a_typed_cidr_enters_the_derivation_that_the_reason_describes():
-    suggestions = suggest("production", 400, 6_100, "eu-central-1", vpc_cidr="10.20.0.0/24")
+    suggestions = suggest("production", 400, 5_800, "eu-central-1", vpc_cidr="10.20.0.0/24")
     first = suggestions.designs[0]
     assert first.proposal.design.network.vpc_cidr == "10.20.0.0/24"
     assert first.proposal.design.nodes == first.evaluation.design.nodes
@@ -224,3 +225,36 @@ def test_problems_names_the_spot_nodes_that_fitting_again_takes():
     *_, problems = iter_problem_lists(wizard, wizard.evaluation.findings, None, SavingsList)
     assert name_fix(problems[0]) == "Fit the budget again"
     assert "the design uses Spot Instances" in render_warnings(problems[0]).plain
+
+
+@pytest.mark.slow
+def test_databases_keep_three_azs_and_two_are_only_an_offer():
+    databases = {"pods": 60, "runs": ["databases"], "region": "us-east-1"}
+    assert len(propose(databases, budget_usd=780).recommended.placement.zones) == 3
+    missed = propose(databases, budget_usd=740)
+    assert missed.recommended is None
+    assert len(missed.compromises["the budget"].placement.zones) == 3
+    assert len(missed.compromises["the third AZ"].placement.zones) == 2
+
+
+@pytest.mark.slow
+def test_the_savings_plan_sentence_has_the_price_of_the_commitment():
+    needs = {"pods": 450, "budget_usd": 4_200}
+    covered = propose(needs, commitment="compute-savings-plan-1y").proposals.recommended
+    assert not uses_spot(covered.design)
+    assert propose(needs).proposals.trade_off.endswith(
+        "a design that only gives up the spare nodes for an AZ outage costs "
+        f"${get_total(covered):,.0f}/month, and also fits."
+    )
+
+
+def test_a_platform_that_was_not_fitted_is_named_instead_of_shown_over_budget():
+    suggestions = suggest("development", 20, 250, "eu-central-1")
+    assert max(map(get_total, suggestions.designs)) <= 250
+    assert "kops with node groups" in describe_omitted_platforms(suggestions.proposals)
+
+
+@pytest.mark.slow
+def test_a_budget_is_met_if_a_larger_one_lists_a_design_for_it():
+    cheapest = min(map(get_total, suggest("development", 98, 610, "us-east-2").designs))
+    assert get_total(suggest("development", 98, 580, "us-east-2").designs[0]) == cheapest < 580

@@ -374,7 +374,8 @@ def test_name_obstacle(cause, obstacle, reason):
 def test_a_choice_that_would_leave_an_answer_unused_names_it():
     choice = build(give({"network.cni": "cilium", "network.hubble": True})).choices["cni"]
     assert (choice.value, choice.criterion) == ("cilium", "keep")
-    assert choice.reason == 'Your answer to "Hubble flow visibility" needs it.'
+    assert choice.reason == 'Your answer to "Hubble flow visibility" needs Cilium.'
+    assert choice.is_forced
 
 
 @named_cases(

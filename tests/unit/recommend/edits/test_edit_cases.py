@@ -5,7 +5,13 @@ from types import SimpleNamespace
 import pytest
 
 from advisor.model import paths
-from advisor.model.derived_fields import HELD_MINIMUMS, HELD_TYPES, SPOT_SHARE, update_origin
+from advisor.model.derived_fields import (
+    HELD_MINIMUMS,
+    HELD_TYPES,
+    REQUEST_FIELDS,
+    SPOT_SHARE,
+    update_origin,
+)
 from advisor.recommend.answers.applying import Answer, AnswerContext, record_answer
 from advisor.recommend.answers.given import COMMITMENT, Holder, read_given
 from advisor.recommend.derivation import stored_nodes
@@ -198,7 +204,7 @@ def test_the_record_that_a_stored_design_gets(monkeypatch, needs, own, record):
         return SimpleNamespace(design=eks(needs, own if is_kept else {}))
 
     monkeypatch.setattr(stored_nodes, "derive_design", derive)
-    stored = update_origin(mark(eks(needs, own)), rules_version=6)
+    stored = update_origin(mark(eks(needs, own), *REQUEST_FIELDS), rules_version=6)
     origin = hold_stored_nodes(stored, get_derivation_context()).origin
     assert (origin.conceded, origin.held, origin.needs_all_orders) == record
     assert origin.fitted_usd == needs.get(BUDGET)

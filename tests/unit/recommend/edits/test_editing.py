@@ -81,6 +81,7 @@ def test_an_option_shows_the_change_of_the_total_and_splits_off_the_nodes(wizard
     tipped = []
     for pods in range(30, 100, 5):
         wizard.answer(get_question("pods"), pods)
+        wizard.answer(get_question("cpu-requests"), pods / 5)  # an estimate would absorb the proxy
         row = wizard.preview(get_question("load-balancer"), "nlb")
         assert row.change_usd == row.monthly_usd - row.baseline.bill.total
         assert abs(row.change_usd - row.cost_change.nodes_usd) < 20  # a node costs over $100

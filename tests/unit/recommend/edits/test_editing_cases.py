@@ -80,7 +80,7 @@ LARGEST = "goals.largest_pod_vcpus"
             {COUNT, ZONES},
         ),
         "a forced tool": (mark(eks()), eks({TOOL: "eksctl"}), ask("nat", "x"), {NAT, TOOL}),
-        "a forced control plane": (mark(eks()), kops(), ask("cni", "x"), {CNI, TOOL, MANAGED}),
+        "a forced control plane": (mark(eks()), kops(), ask("cni", "x"), {CNI, MANAGED}),
         "EKS has no sizes": (mark(eks(), COUNT, MEMBERS), eks(), ask("nat", "x"), {NAT}),
         "kops has": (mark(kops(), COUNT, MEMBERS), kops(), ask("nat", "x"), {NAT, COUNT, MEMBERS}),
         "no Spot": (mark(eks(), SPOT_SHARE), eks(), ask("spot", False), {"goals.allow_spot"}),

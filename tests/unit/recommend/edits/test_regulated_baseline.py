@@ -164,7 +164,7 @@ def test_neither_the_lean_design_nor_a_concession_gives_up_a_control(frameworks)
         "eks-standard", {"goals.compliance": frameworks, "workload.cpu_requests_vcpus": 2}
     )
     lean = list_lean_answers(design, Given(design, frozenset()))
-    assert "security.runtime_monitoring" in lean
+    assert "security.runtime_monitoring" not in lean
     assert ("network.flow_logs" in lean) == (not frameworks)
     development = paths.replace(design, {"goals.environment": "development"})
     summaries = [each.summary for each in CONCESSIONS if each.is_allowed(development)]

@@ -57,7 +57,7 @@ def test_rounding_to_whole_nodes_is_in_the_change_but_not_in_the_own_price():
     assert tipping.change_usd == tipping.monthly_usd - session.evaluation.bill.total
     assert tipping.compare_cost_with(fitting).usd == 0  # both replace the ALB with an NLB
     assert (tipping.change_text, fitting.change_text, fitting.price_note) == ("+$607", "+$3", "")
-    assert tipping.price_note == "+$3 for the option and +$604 for the nodes"
+    assert tipping.price_note == "+$3 for the option and +$604 for the workers"
     assert re.findall(r"[+-]\$[\d,]+", describe_option(tipping)) == ["+$607", "+$3", "+$604"]
 
 

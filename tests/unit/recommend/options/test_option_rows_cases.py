@@ -49,7 +49,6 @@ from tests.unit.recommend.records import (
     mark,
     node_line,
     option_row,
-    reject_workload,
     sketch,
 )
 
@@ -213,24 +212,29 @@ TIPPED = with_nodes(105, 400, eks(MORE_NODES))
     "question, after, fields, note",
     {
         "only the option": ("mesh", with_nodes(105, 300), {}, ""),
-        "the option and a node": ("mesh", TIPPED, {}, "+$5 for the option and +$100 for the nodes"),
+        "the option and a node": (
+            "mesh",
+            TIPPED,
+            {},
+            "+$5 for the option and +$100 for the workers",
+        ),
         "a free option": (
             "mesh",
             with_nodes(100, 200, eks(MORE_NODES)),
             {},
-            "$0 for the option and -$100 for the nodes",
+            "$0 for the option and -$100 for the workers",
         ),
         "the rounded parts add up": (
             "mesh",
             with_nodes(105.4, 400.4, eks(MORE_NODES)),
             {},
-            "+$5 for the option and +$101 for the nodes",
+            "+$5 for the option and +$101 for the workers",
         ),
         "charges that follow the nodes": (
             "mesh",
             TIPPED,
             {"on_same_nodes": with_nodes(102, 300)},
-            "+$2 for the option and +$103 for the nodes",
+            "+$2 for the option and +$103 for the workers",
         ),
         "no question": ("mesh", TIPPED, {"decision": None}, ""),
         "a prerequisite": (
@@ -300,11 +304,11 @@ def test_price_against_another_option(fields, other, usd):
     {
         "the same total": (BASE, {}, ""),
         "the same nodes": (with_nodes(105, 300), {}, " (+$5/month)"),
-        "another node": (TIPPED, {}, " (+$5/month for the option and +$100 for the nodes)"),
+        "another node": (TIPPED, {}, " (+$5/month for the option and +$100 for the workers)"),
         "only another node": (
             with_nodes(100, 400, eks(MORE_NODES)),
             {},
-            " ($0 for the option and +$100 for the nodes)",
+            " ($0 for the option and +$100 for the workers)",
         ),
         "with its prerequisite": (TIPPED, {"with_prerequisite": sketch(330)}, " (-$70/month)"),
     },
@@ -323,7 +327,7 @@ def test_the_prerequisite_of_the_recommended_option_is_not_counted_as_nodes():
 def test_a_row_that_misses_the_budget_still_says_what_the_nodes_add():
     after = with_nodes(80, 500, eks(MORE_NODES, {BUDGET: 450}))
     row = option_row("nat", "single", after, BASE, on_same_nodes=with_nodes(80, 300))
-    assert row.price_note == "-$20 for the option and +$200 for the nodes"
+    assert row.price_note == "-$20 for the option and +$200 for the workers"
 
 
 @named_cases(
@@ -494,17 +498,8 @@ def test_a_gateway_to_share_is_assumed(question, value, design, is_assumed):
         assert (row.evaluation.findings.fired, row.monthly_usd) == ((ERROR, outage), 1000)
 
 
-@named_cases(
-    "after, evaluator, desired",
-    {
-        "it adds a node": (TIPPED, lambda design: sketch(1, design), 3),
-        "it adds none": (BASE, lambda design: sketch(1, design), None),
-        "it rules out the former nodes": (TIPPED, reject_workload, None),
-    },
-)
-def test_an_option_is_priced_on_the_same_nodes(after, evaluator, desired):
-    held = price_on_same_nodes(option_row("mesh", "istio", after, BASE), evaluator).on_same_nodes
-    assert (held and held.design.nodes.pools[0].desired) == desired
+def test_an_option_that_adds_no_node_is_not_priced_again():
+    assert price_on_same_nodes(option_row("mesh", "istio", BASE, BASE)).on_same_nodes is None
 
 
 WITH_SYSTEM = {"autoscaling.engine": "karpenter"} | groups(

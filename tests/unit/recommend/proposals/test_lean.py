@@ -13,7 +13,7 @@ GOAL, GUARDDUTY = "goals.survive_zone_loss", "security.runtime_monitoring"
 FLOW_LOGS, VCPUS = "network.flow_logs", "workload.cpu_requests_vcpus"
 FULL = {GOAL: True, GUARDDUTY: True, FLOW_LOGS: True, NAT: "per-zone", VCPUS: 10}
 THREE = workers(min=3, desired=3)
-LEAN = {GOAL: False, GUARDDUTY: False, FLOW_LOGS: False, NAT: "single"}
+LEAN = {GOAL: False, FLOW_LOGS: False, NAT: "single"}
 
 
 @named_cases(
@@ -47,7 +47,6 @@ def test_it_must_save_15_percent():
         "an AZ": (TWO_ZONES, "a third AZ"),
         "two nodes": (workers(min=2, desired=2), "a third node"),
         "gateways": ({NAT: "single"}, "a NAT gateway in each AZ"),
-        "GuardDuty": ({GUARDDUTY: False}, "GuardDuty"),
         "flow logs": ({FLOW_LOGS: False}, "VPC Flow Logs"),
     },
 )
@@ -59,7 +58,12 @@ def test_each_loss_is_named(changes, loss):
 
 @named_cases(
     "answers, is_assumed",
-    {"no answer": ({}, True), "on": ({GUARDDUTY: True}, False), "off": ({GUARDDUTY: False}, False)},
+    {
+        "no answer": ({}, False),
+        "PCI": ({"goals.compliance": ["pci"]}, True),
+        "on": ({GUARDDUTY: True}, False),
+        "off": ({GUARDDUTY: False}, False),
+    },
 )
 def test_only_an_unanswered_charge_is_an_assumption(answers, is_assumed):
     options = [each.option for each in price_assumed_charges(derive(answers).evaluation)]

@@ -59,7 +59,7 @@ def test_where_nothing_fits_each_wish_has_its_price() -> None:
     ("budget", "percent", "contradiction", "given_up"),
     [
         (1_900, 99.9, (), 1),  # less spare capacity meets both
-        (2_450, 99.99, ("the budget", "the availability"), 1),
+        (2_250, 99.99, ("the budget", "the availability"), 1),
         (500, 99.999, (), 2),
     ],
 )

@@ -291,7 +291,7 @@ def run(monkeypatch):
             return SimpleNamespace(given=given, recommended=best, **stated | others)
 
         covered = SimpleNamespace(require_derivation=lambda: result(950))
-        monkeypatch.setattr(proposing, "edit", lambda *_: covered)
+        monkeypatch.setattr(proposing, "edit", lambda *_, release: covered)
         monkeypatch.setattr(proposing, "Alternatives", build)
         monkeypatch.setattr(proposing, "iter_offers_for_same_pods", lambda *_: offers)
         monkeypatch.setattr(proposing, "find_size_offer", lambda *_: None)
@@ -587,7 +587,6 @@ def test_no_other_platform_costs_less_than_the_closest_design(extra_usd, is_list
     {
         "spare nodes": ("no-spare-nodes", "databases", [], "In an AZ outage, it is unaffected."),
         "two AZs": ("two-azs", "services", [], "Why autoscaler."),
-        "two AZs for databases": ("two-azs", "databases", [], "In 2 AZs, a replicated database"),
         "a new warning": ("two-azs", "services", [WARNING], "It then has the warning NET-903"),
     },
 )

@@ -1,0 +1,71 @@
+"""Names the capacity that an export keeps running for requests that were only guessed."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from advisor.catalog import Catalog
+from advisor.model.derived_fields import (
+    REQUEST_FIELDS,
+    format_group_path,
+    has_derived_architecture,
+    is_derived,
+    list_given_fields,
+)
+from advisor.model.design import Design, Workload, is_imported
+from advisor.plan.karpenter.spare_capacity import plan_spare_capacity
+from advisor.text import format_count, join_words
+
+_MATERIAL_SHARE: Final = 0.1
+
+
+def describe_guessed_capacity(design: Design, catalog: Catalog) -> str:
+    """Say which minimum sizes and placeholder pods rest on a guess; empty if none do."""
+    if is_imported(design):
+        return ""
+    workload = design.workload
+    amounts = (f"{workload.cpu_requests_vcpus:,g} vCPUs", f"{workload.memory_requests_gib:,g} GiB")
+    guessed = [a for p, a in zip(REQUEST_FIELDS, amounts, strict=True) if is_derived(design, p)]
+    if guessed:
+        guess = f"The total requests of {join_words(guessed)} are a guess from the pod count."
+        remedy = "Answer cpu-requests and memory-requests, or load your manifests"
+    elif pods := _count_guessed_pods(workload):
+        guess = f"The requests of {format_count(pods, 'pod')} are a guess."
+        remedy = "Set them in the manifests, load those again"
+    else:
+        return ""
+    floors = _list_floors(design, catalog)
+    if not floors:
+        return ""
+    return (
+        f"{guess} They set {join_words(floors)}, which you pay for even if your pods request "
+        f"less. {remedy}, and export again."
+    )
+
+
+def _count_guessed_pods(workload: Workload) -> int:
+    """Count the pods whose manifests lack requests; 0 if they are too few to size the nodes."""
+    shapes = [shape for shape in workload.shapes if shape.lacks_requests]
+    vcpus = sum(shape.replicas * shape.cpu_millicores for shape in shapes) / 1000
+    memory_gib = sum(shape.replicas * shape.memory_mib for shape in shapes) / 1024
+    is_material = (
+        vcpus >= _MATERIAL_SHARE * workload.cpu_requests_vcpus
+        or memory_gib >= _MATERIAL_SHARE * workload.memory_requests_gib
+    )
+    return sum(shape.replicas for shape in shapes) if is_material else 0
+
+
+def _list_floors(design: Design, catalog: Catalog) -> list[str]:
+    """List what keeps the cluster from shrinking to the real requests."""
+    from advisor.sizing.minimums import list_groups_held_by_load  # slow to import
+
+    given = list_given_fields(design) if has_derived_architecture(design) else ()
+    floors = [
+        f'the minimum of {pool.min:,} x {pool.instance_types[0]} in node group "{pool.name}"'
+        for pool in list_groups_held_by_load(design, catalog)
+        if format_group_path(pool.name, "min") not in given
+    ]
+    spares = plan_spare_capacity(design, catalog).values()
+    if millicores := sum(sum(each.replicas.values()) * each.requests.cpu for each in spares):
+        floors.append(f"{round(millicores / 1000, 1):,g} vCPUs of placeholder pods")
+    return floors
