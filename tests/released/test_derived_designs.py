@@ -221,6 +221,7 @@ def test_a_stored_design_keeps_its_example_bucket():
     assert wizard.design.identity.discovery_store == "s3://example-com-ha-kops-oidc"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", OF_VERSION_8)
 def test_a_design_of_version_8_changes_only_in_the_answered_field(name):
     wizard = open_stored(name)

@@ -255,7 +255,7 @@ def _iter_other_designs(given: Given, ideal: Design) -> Iterator[_Relaxation]:
 def _keeps_third_zone_for_databases(given: Given, design: Design) -> bool:
     is_open = design.control_plane.managed and _ZONES not in given.values
     needs_quorum = has_databases(design.workload) and has_zone_outage_goal(design)
-    return is_open and needs_quorum and len(design.placement.zones) == 3
+    return is_open and needs_quorum
 
 
 def pays_on_demand(design: Design) -> bool:

@@ -235,6 +235,7 @@ def test_databases_keep_three_azs_and_two_are_only_an_offer():
     assert missed.recommended is None
     assert len(missed.compromises["the budget"].placement.zones) == 3
     assert len(missed.compromises["the third AZ"].placement.zones) == 2
+    assert "the third AZ" not in missed.proposals.contradiction
 
 
 @pytest.mark.slow

@@ -9,6 +9,8 @@ from advisor.report.wording.effects import describe_option
 from advisor.report.wording.recommendations import describe_platform_change
 from tests.unit.recommend.sessions import answer, get_context, open_proposal, preview, reopen
 
+pytestmark = pytest.mark.slow
+
 EXTERNAL, STACKED = ("etcd-topology", "dedicated"), ("etcd-topology", "stacked")
 ROUTES = [pytest.param(True, id="wizard"), pytest.param(False, id="plain")]
 

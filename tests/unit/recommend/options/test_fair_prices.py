@@ -4,9 +4,10 @@ import pytest
 
 from advisor import presets
 from advisor.compare import compare
-from advisor.model.derived_fields import has_addon_allowance, remove_record
+from advisor.model.derived_fields import has_addon_allowance, record_requests, remove_record
 from advisor.plan.pods.addon_pods import list_addon_shapes
 from advisor.recommend import choose_design
+from advisor.recommend.answers.estimates import CPU_REQUESTS, ESTIMATES, estimate_workload
 from advisor.recommend.ranking.price_split import describe_eks_extras, describe_split_between
 from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.report.wording.effects import describe_option
@@ -21,6 +22,8 @@ from tests.unit.recommend.sessions import (
     preview,
     reopen,
 )
+
+pytestmark = pytest.mark.slow
 
 ENVOY = "ingress", "gateway-api-envoy"
 
@@ -72,6 +75,28 @@ def test_how_much_of_the_ingress_an_estimate_includes(needs, absorbed):
     assert (full[0] - counted[0], full[1] - counted[1]) == pytest.approx(absorbed, abs=4)
 
 
+def test_an_estimate_includes_each_ingress_controller():
+    def sum_cpu(design):
+        return sum(s.replicas * s.cpu_millicores for s in list_addon_shapes(design))
+
+    session = open_proposal(pods=150)
+    rows = [row for row in advise(session, "ingress").rows if row.design]
+    assert len(rows) > 5
+    assert {sum_cpu(row.design) for row in rows} == {sum_cpu(session.design)}
+
+
+def test_requests_that_are_estimated_again_leave_the_other_answers_given():
+    stated = open_proposal(pods=10, vcpus=2).design
+    estimated = record_requests(stated)
+    assert has_addon_allowance(estimated)
+    assert set(stated.origin.given) - set(estimated.origin.given) == {CPU_REQUESTS}
+
+
+def test_estimating_a_design_without_a_record_adds_none():
+    design = open_session("eks-standard", {"workload.pods": 7}).design
+    assert estimate_workload(design, ESTIMATES, get_context().catalog).origin == design.origin
+
+
 def test_a_mesh_counts_in_full():
     design = preview(open_proposal(pods=100), "mesh", "istio").design
     assert sum_requests(design, "istiod") == sum_requests(remove_record(design), "istiod") > (0, 0)
@@ -111,6 +136,15 @@ def test_compare_splits_no_price_of_chosen_or_equal_workers(choice):
     baseline = session.evaluation
     answer(session, *ENVOY)
     assert describe_split_between(baseline, preview(session, *choice).evaluation) == ""
+
+
+def test_compare_splits_no_price_of_another_control_plane_or_of_node_counts_alone():
+    session = open_proposal(pods=100)
+    baseline = session.evaluation
+    answer(session, "pool-min", 12)
+    assert describe_split_between(baseline, session.evaluation) == ""
+    answer(session, "control-plane", False)
+    assert describe_split_between(baseline, session.evaluation) == ""
 
 
 def test_a_row_names_what_only_eks_pays_for():

@@ -15,6 +15,8 @@ from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import advise, answer, get_context, open_proposal, open_session
 from tests.unit.recommend.start_answers import propose
 
+pytestmark = pytest.mark.slow
+
 
 def build_workload(name, count, requests=None, kind="Deployment", annotations=None):
     container = {"name": name, "image": "app:1", "resources": {"requests": requests or {}}}

@@ -594,3 +594,8 @@ def test_the_consequence_follows_the_concession(run, conceded, runs, fired, sent
     design = eks({"origin.conceded": [conceded], "workload.runs": [runs]})
     found = run(result(1000, design, ideal=sketch(1200), concessions=("a",), fired=fired))
     assert found.recommended.reason.startswith(f"To fit the budget, this design a. {sentence}")
+
+
+def test_the_production_defaults_are_no_requirement_that_can_conflict():
+    compromises = tuple(Compromise((wish,), None) for wish in (Wish.BUDGET, Wish.LEAN))
+    assert Proposals((), compromises, "small", (0.2, 0.4), exact=False).contradiction == ()
