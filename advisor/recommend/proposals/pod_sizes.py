@@ -5,6 +5,8 @@ from __future__ import annotations
 from decimal import Decimal
 from typing import Final, NamedTuple
 
+from pydantic import ValidationError
+
 from advisor.catalog import Catalog
 from advisor.decisions.decision import Value
 from advisor.model.derived_fields import is_derived
@@ -27,7 +29,7 @@ class PodSizeTotal(NamedTuple):
 
 
 def price_pod_sizes(alternatives: Alternatives, catalog: Catalog) -> tuple[PodSizeTotal, ...]:
-    """Return the total for each other pod size; none if no request is a guess."""
+    """Return the total for each other pod size; none unless a guess moves the total."""
     design, totals = alternatives.recommended.design, []
     for size in _SIZES:
         pod = PodRequests(
@@ -38,10 +40,14 @@ def price_pod_sizes(alternatives: Alternatives, catalog: Catalog) -> tuple[PodSi
             answers = _replace_guessed_totals(design, pod)
         else:
             answers = _replace_guessed_shapes(design, pod, catalog)
-        resized = alternatives.derive(answers) if answers else None
+        try:
+            resized = alternatives.derive(answers) if answers else None
+        except ValidationError:  # the traffic of so many large pods exceeds the limits of a design
+            continue
         if resized and not resized.evaluation.bill.unpriced:
             totals.append(PodSizeTotal(pod, resized.total))
-    return tuple(totals)
+    matters = any(round(each.usd) != round(alternatives.recommended.total) for each in totals)
+    return tuple(totals) if matters else ()
 
 
 def _replace_guessed_totals(design: Design, pod: PodRequests) -> dict[str, Value]:

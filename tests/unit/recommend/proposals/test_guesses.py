@@ -10,8 +10,11 @@ from advisor.actions.export.guessed_capacity import describe_guessed_capacity
 from advisor.cost.charges import Charge
 from advisor.model.queries.workload_kinds import DO_NOT_DISRUPT
 from advisor.model.queries.zone_goals import CAPACITY_FIELD
+from advisor.model.vocabulary import Environment
+from advisor.recommend.proposals.sibling import derive_sibling
 from advisor.report.search.proposal_notes import describe_pod_size_totals, includes_ingress
 from tests.support.tables import named_cases
+from tests.unit.recommend.records import get_derivation_context
 from tests.unit.recommend.sessions import advise, answer, get_context, open_proposal, open_session
 from tests.unit.recommend.start_answers import propose
 
@@ -61,6 +64,12 @@ def test_a_stated_total_is_not_varied():
     )
     assert not includes_ingress(result.proposals)
     assert propose({"vcpus": 20, "memory_gib": 40}).proposals.pod_size_totals == ()
+
+
+@pytest.mark.parametrize(("pods", "priced_vcpus"), [(1, []), (150_000, [0.1])])
+def test_a_pod_size_without_effect_or_beyond_the_limits_is_not_priced(pods, priced_vcpus):
+    totals = propose({"pods": pods}).proposals.pod_size_totals
+    assert [each.pod.vcpus for each in totals] == priced_vcpus
 
 
 def test_only_the_missing_requests_of_manifests_are_varied(tmp_path):
@@ -133,6 +142,13 @@ def test_guardduty_comes_and_goes_with_a_framework(keeps_answers):
         answer(session, "compliance", frameworks)
         assert session.design.security.runtime_monitoring == bool(frameworks)
         assert "SEC-012" not in {finding.rule for finding in session.evaluation.findings.fired}
+
+
+@pytest.mark.parametrize("environment", [Environment.STAGING, Environment.DEVELOPMENT])
+def test_only_a_staging_sibling_copies_guardduty(environment):
+    original = open_session("eks-standard").design
+    sibling = derive_sibling(original, "copy", environment, 0.2, (), get_derivation_context())
+    assert sibling.security.runtime_monitoring == (environment is Environment.STAGING)
 
 
 @pytest.mark.parametrize(("nodes", "usd"), [(60, "921.60"), (199, "2008.32")])
