@@ -56,6 +56,12 @@ class PricingContext:
         """The hours in a month."""
         return Factor(self.rates.hours, "h")
 
+    def add_tiered_usage(self, charge: Charge, amount: Decimal) -> list[Decimal]:
+        """Add ``amount`` to the usage so far, and return its share in each price tier."""
+        start = self.used.get(charge, Decimal(0))
+        self.used[charge] = start + amount
+        return split_across_tiers(start, amount, self.rates.bounds[charge])
+
     def hours_of(self, resource: Resource) -> Factor:
         """Return the hours per month that a resource runs."""
         return Factor(compute_monthly_running_hours(resource, self.rates), "h")
@@ -142,9 +148,7 @@ def _price_runtime_monitoring(
     count = quantity_factor(resource)
     factors = (count, Factor(Decimal(facts.vcpus), "vCPU"), *share_of_month)
     vcpu_months = round_metered_amount(count.value * facts.vcpus * hours.value / month)
-    start = pricing.used.get(charge, Decimal(0))
-    pricing.used[charge] = start + vcpu_months
-    shares = split_across_tiers(start, vcpu_months, pricing.rates.bounds[charge])
+    shares = pricing.add_tiered_usage(charge, vcpu_months)
     for (key, note), share in zip(_RUNTIME_MONITORING_TIERS.items(), shares, strict=True):
         if not share:
             continue

@@ -18,7 +18,7 @@ from advisor.cost.charges import (
 )
 from advisor.cost.compute import PricingContext, describe_running_hours
 from advisor.cost.lines import Factor, Line, price_line, quantity_factor, round_metered_amount
-from advisor.cost.rates import mark_price_assumed, split_across_tiers
+from advisor.cost.rates import mark_price_assumed
 from advisor.plan.network.vpc_resources import REGIONAL_NAT
 from advisor.plan.resources import (
     BalancerSize,
@@ -188,9 +188,7 @@ def _price_tiered_usage(
     resource: Resource, usage: Usage, charge: Charge, amount: Decimal, pricing: PricingContext
 ) -> Iterator[Line]:
     """Yield a line for each tier that the amount reaches. Usage accumulates across resources."""
-    start = pricing.used.get(charge, Decimal(0))
-    pricing.used[charge] = start + amount
-    shares = split_across_tiers(start, amount, pricing.rates.bounds[charge])
+    shares = pricing.add_tiered_usage(charge, amount)
     for tier, share in zip(_TIERS[charge], shares, strict=True):
         if share:
             yield _build_usage_line(resource, usage, charge, tier, share, pricing)
