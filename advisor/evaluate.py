@@ -104,12 +104,8 @@ def evaluate(
     """
     design = apply_launched_counts(design, catalog)
     catalog = apply_cost_assumptions(catalog, design.assumptions.cost)
-    prices = catalog.book(design.placement.region)
     plan = planning.build(design, catalog)
-    costs = bill(plan.resources, prices, catalog, today, design.kubernetes.version)
-    costs = qualify_costs(costs, design)._replace(
-        omitted=list_omitted_costs(design), excluded=list_excluded_observability(design)
-    )
+    costs = price_plan(plan, design, catalog, today)
     base = parameters or Parameters.bundled()
     availability = assess(
         inputs.build_control_plane_model(design),
@@ -121,6 +117,15 @@ def evaluate(
     facts = _build_rule_facts(design, today, plan, costs, availability, scenarios)
     findings = rules.evaluate(facts, design.provisioner.tool)
     return Evaluation(design, today, plan, costs, availability, findings, scenarios)
+
+
+def price_plan(plan: Plan, design: Design, catalog: Catalog, today: date) -> Bill:
+    """Return the estimate for the plan of ``design``, with what it omits and only assumes."""
+    prices = catalog.book(design.placement.region)
+    costs = bill(plan.resources, prices, catalog, today, design.kubernetes.version)
+    return qualify_costs(costs, design)._replace(
+        omitted=list_omitted_costs(design), excluded=list_excluded_observability(design)
+    )
 
 
 def evaluate_scenarios(

@@ -5,10 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 from advisor import plan
-from advisor.cost import bill
 from advisor.cost.charges import Charge
 from advisor.cost.parts import sum_lines
-from advisor.evaluate import Evaluation
+from advisor.evaluate import Evaluation, price_plan
 from advisor.model import paths
 from advisor.model.derived_fields import DESCRIPTIVE_FIELDS, format_group_path, list_given_fields
 from advisor.model.design import Design, is_imported
@@ -32,9 +31,7 @@ def price_on_workers_of(baseline: Evaluation, other: Evaluation) -> Evaluation:
     # A full evaluation would let a NodePool launch other nodes again.
     design = other.design.model_copy(update={"nodes": baseline.design.nodes})
     catalog = other.scenarios.catalog
-    resources, prices = plan.build(design, catalog).resources, catalog.book(design.placement.region)
-    costs = bill(resources, prices, catalog, other.today, design.kubernetes.version)
-    costs = costs._replace(omitted=other.bill.omitted, excluded=other.bill.excluded)
+    costs = price_plan(plan.build(design, catalog), design, catalog, other.today)
     return replace(other, bill=costs)
 
 
