@@ -210,8 +210,8 @@ def describe_new_estimates(before: Design, after: Design) -> str:
         if old != new and is_derived(after, path):
             changes.append(f"{old:,g} -> {new:,g} {unit}")
     sentences = [f"Estimated requests: {', '.join(changes)}."] if changes else []
-    counted_in_full = list_addon_shapes(remove_record(before))
-    if list_addon_shapes(before) != counted_in_full and not has_addon_allowance(after):
+    ends_allowance = has_addon_allowance(before) and not has_addon_allowance(after)
+    if ends_allowance and list_addon_shapes(before) != list_addon_shapes(remove_record(before)):
         sentences.append(
             "The estimate included the CNI and the ingress controller. Their requests now count "
             "on top of yours."
