@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import NamedTuple
 
+from advisor.model.sections.shapes import JOB_KINDS
 from advisor.model.values.quorum import quorum
 from advisor.plan.placement.autoscaling import SettledCluster, launch_nodes
 from advisor.plan.placement.pending_reasons import explain_pending
@@ -133,7 +134,7 @@ def _reschedule(
     single = (
         each.shape.name
         for each in cluster.model.workloads
-        if each.replicas == 1 and each.shape.kind not in ("Job", "CronJob")
+        if each.replicas == 1 and each.shape.kind not in JOB_KINDS
     )
     return Rescheduling(
         Method.SIMULATED,

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from enum import StrEnum
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
-from advisor.model.sections.shapes import DisruptionBudget
+from advisor.model.sections.shapes import JOB_KINDS, DisruptionBudget
 from advisor.scheduling.cluster import PodSet
 from advisor.scheduling.placement import Placement
-
-JOB_KINDS: Final = frozenset({"Job", "CronJob"})
 
 
 class EvictionCause(StrEnum):

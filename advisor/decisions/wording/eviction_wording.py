@@ -13,7 +13,7 @@ from advisor.model.queries.workload_kinds import (
     list_shapes_of_kind,
     selects_spot_nodes,
 )
-from advisor.model.sections.shapes import PodShape
+from advisor.model.sections.shapes import JOB_KINDS, PodShape
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable
 from advisor.model.vocabulary import (
@@ -23,7 +23,6 @@ from advisor.model.vocabulary import (
 )
 from advisor.text import format_remainder, join_words, pluralize
 
-_JOB_KINDS: Final = ("Job", "CronJob")
 _NAMES: Final = {
     WorkloadKind.JOBS: "jobs that must finish",
     WorkloadKind.DATABASES: "databases",
@@ -88,7 +87,7 @@ def _name_kinds(workload: Workload) -> str:
 def _has_only_protected_pods(workload: Workload) -> bool:
     """An annotation makes any workload count as a job, although it may never finish."""
     jobs = list_shapes_of_kind(workload, WorkloadKind.JOBS)
-    return bool(jobs) and not any(job.kind in _JOB_KINDS for job in jobs)
+    return bool(jobs) and not any(job.kind in JOB_KINDS for job in jobs)
 
 
 def describe_spot_selection(workload: Workload) -> str:
@@ -121,9 +120,9 @@ def _list_job_losses(workload: Workload) -> Iterator[str]:
     if not _has_only_protected_pods(workload):
         hours = workload.longest_run_hours
         loss = f"a job loses {f'up to {hours} h of' if hours else 'its'} work"
-        failing = [s for s in shapes if s.kind in _JOB_KINDS and s.eviction is EvictionEffect.FAILS]
+        failing = [s for s in shapes if s.kind in JOB_KINDS and s.eviction is EvictionEffect.FAILS]
         yield f"{loss} (no retry is known for {_name_shapes(failing)})" if failing else loss
-    if others := [shape for shape in shapes if shape.kind not in _JOB_KINDS]:
+    if others := [shape for shape in shapes if shape.kind not in JOB_KINDS]:
         yield f"the pods of {_name_shapes(others)} end despite their annotation"
 
 

@@ -22,8 +22,8 @@ from advisor.formats.objects.fields import (
     get_mapping,
 )
 from advisor.formats.workloads.selectors import Selector, parse_selector
-from advisor.model.sections.shapes import DisruptionBudget
-from advisor.scheduling.drain import JOB_KINDS, count_allowed_disruptions
+from advisor.model.sections.shapes import JOB_KINDS, DisruptionBudget
+from advisor.scheduling.drain import count_allowed_disruptions
 
 _PERCENTAGE: Final = re.compile(r"(100|[0-9]{1,2})%")
 _LIMIT_FIELDS: Final = {"minAvailable": "min_available", "maxUnavailable": "max_unavailable"}

@@ -31,10 +31,10 @@ from advisor.formats.workloads.pod_constraints import PodConstraints, read_const
 from advisor.formats.workloads.pod_requests import PodRequests, calculate_pod_requests, read_amounts
 from advisor.formats.workloads.strimzi import STRIMZI_GROUP, KafkaClusters, KafkaNodePool
 from advisor.model.gaps import Gap, GapKind
+from advisor.model.sections.shapes import JOB_KINDS
 from advisor.model.text import printable
 from advisor.model.values.storage_classes import CLASS_ANNOTATION, DEFAULT_CLASS_ANNOTATIONS
 from advisor.model.vocabulary import EvictionEffect
-from advisor.scheduling.drain import JOB_KINDS
 
 MAX_OBJECTS: Final = 1_000_000
 _MAX_SEPARATE_POD_OWNERS: Final = 30_000

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from advisor.formats.objects.fields import Object, as_text, get_mapping, get_mappings
 from advisor.model.queries.workload_kinds import DO_NOT_DISRUPT, SAFE_TO_EVICT
+from advisor.model.sections.shapes import JOB_KINDS
 from advisor.model.vocabulary import EvictionEffect
-from advisor.scheduling.drain import JOB_KINDS
 
 
 def list_eviction_annotations(template: Object) -> tuple[str, ...]:

@@ -13,8 +13,7 @@ from advisor.formats.objects.fields import GIB
 from advisor.formats.objects.inventory import Inventory
 from advisor.formats.workloads.pod_requests import PodRequests
 from advisor.model.gaps import Gap
-from advisor.model.sections.shapes import PodShape
-from advisor.scheduling.drain import JOB_KINDS
+from advisor.model.sections.shapes import JOB_KINDS, PodShape
 
 
 @dataclass(frozen=True, slots=True)

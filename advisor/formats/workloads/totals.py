@@ -29,9 +29,8 @@ from advisor.formats.workloads.storage_classes import find_backing
 from advisor.formats.workloads.summary import Application, WorkloadTotals, reject_gaps
 from advisor.formats.workloads.traffic import read_traffic
 from advisor.model.gaps import Gap, GapKind
-from advisor.model.sections.shapes import MAX_REQUEST, DisruptionBudget, PodShape
+from advisor.model.sections.shapes import JOB_KINDS, MAX_REQUEST, DisruptionBudget, PodShape
 from advisor.model.text import printable
-from advisor.scheduling.drain import JOB_KINDS
 
 _WITH_SHARED_CLAIMS: Final = JOB_KINDS | {"DaemonSet", "Deployment", "Rollout"}
 _CLAIM_NAME: Final = re.compile(r"(.+)-([0-9]{1,9})")

@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Final
 
 from advisor.model.design import Workload
-from advisor.model.sections.shapes import LabelRequirement, PodShape, has_only_totals
+from advisor.model.sections.shapes import JOB_KINDS, LabelRequirement, PodShape, has_only_totals
 from advisor.model.vocabulary import EvictionEffect, NodeAutoscaler, WorkloadKind
 
 DO_NOT_DISRUPT: Final = "karpenter.sh/do-not-disrupt"
@@ -21,14 +21,13 @@ EVICTION_ANNOTATIONS: Final = {
 }
 _TOLERATING_SPOT: Final = frozenset({WorkloadKind.SERVICES, WorkloadKind.GPU_INFERENCE})
 """GPU nodes are On-Demand in any case, unless their pods select Spot."""
-_RUNNING_TO_COMPLETION: Final = ("Job", "CronJob")
 _CAPACITY_TYPE_LABELS: Final = ("eks.amazonaws.com/capacityType", "karpenter.sh/capacity-type")
 
 
 def classify_shape(shape: PodShape) -> WorkloadKind:
     """Return the kind of a workload's pods."""
     must_finish = shape.eviction is not EvictionEffect.NONE
-    if must_finish and shape.kind in _RUNNING_TO_COMPLETION:
+    if must_finish and shape.kind in JOB_KINDS:
         return WorkloadKind.JOBS
     is_serving = shape.accelerated and not shape.is_training
     if is_serving and not (must_finish and shape.kind == "Pod"):  # its volumes cache the model
@@ -64,7 +63,7 @@ def has_only_jobs(runs: Collection[str], shapes: Iterable[PodShape]) -> bool:
     if set(runs) != {WorkloadKind.JOBS}:
         return False
     listed = tuple(shape for shape in shapes if shape.kind != "DaemonSet")
-    return has_only_totals(listed) or all(shape.kind in _RUNNING_TO_COMPLETION for shape in listed)
+    return has_only_totals(listed) or all(shape.kind in JOB_KINDS for shape in listed)
 
 
 def list_shapes_of_kind(workload: Workload, kind: WorkloadKind) -> list[PodShape]:

@@ -12,6 +12,7 @@ from advisor.model.vocabulary import EvictionEffect, TaintEffect
 MAX_SHAPES: Final = 2_000
 MAX_TEXT_LENGTH: Final = 320
 """Long enough for a label key, and for a namespace with an object name."""
+JOB_KINDS: Final = frozenset({"Job", "CronJob"})
 MAX_REQUEST: Final = 1_000_000_000
 LARGEST_POD: Final = "largest pod"
 """The name of the shape for one pod of the workload totals that is larger than the rest."""
@@ -173,7 +174,7 @@ class PodShape(Section):
     @property
     def is_training(self) -> bool:
         """Whether the pods are a batch job on accelerators, which restarts after a failure."""
-        return self.accelerated and self.kind in ("Job", "CronJob")
+        return self.accelerated and self.kind in JOB_KINDS
 
     @property
     def stateful(self) -> bool:

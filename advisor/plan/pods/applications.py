@@ -11,7 +11,7 @@ from functools import lru_cache
 from typing import Final, NamedTuple
 
 from advisor.model.design import Application, Design
-from advisor.model.sections.shapes import STATED_PODS, PodShape
+from advisor.model.sections.shapes import JOB_KINDS, STATED_PODS, PodShape
 from advisor.model.values.quorum import quorum
 from advisor.model.vocabulary import ApplicationVolume, NodeAutoscaler
 
@@ -20,7 +20,6 @@ INGRESS_BACKENDS: Final = "behind-the-balancer"
 CLUSTER_DNS: Final = "cluster-dns"
 
 _LABELS: Final = {INGRESS_BACKENDS: "the application", CLUSTER_DNS: "CoreDNS"}
-_BATCH_KINDS: Final = frozenset({"Job", "CronJob"})
 
 
 class ApplicationModel(NamedTuple):
@@ -53,7 +52,7 @@ class ApplicationModel(NamedTuple):
     @property
     def is_batch(self) -> bool:
         """Whether its pods run to completion, so that a restart only delays the work."""
-        return self.shape is not None and self.shape.kind in _BATCH_KINDS
+        return self.shape is not None and self.shape.kind in JOB_KINDS
 
     @property
     def may_have_standby(self) -> bool:
@@ -157,7 +156,7 @@ def _model_shape(shape: PodShape, listed: Application | None) -> ApplicationMode
     return ApplicationModel(
         shape.name,
         shape.replicas,
-        critical=shape.kind not in _BATCH_KINDS,
+        critical=shape.kind not in JOB_KINDS,
         zonal_volume=bool(shape.volumes),
         quorum=quorum(shape.replicas) if shape.volumes else 1,
         zone_spread=bool(
