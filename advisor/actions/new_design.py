@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
-from ipaddress import IPv4Network, ip_network
+from ipaddress import IPv4Network
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.actions.company_defaults import CompanyDefaults
@@ -17,6 +16,7 @@ from advisor.actions.requirements import (
     load_workload,
 )
 from advisor.catalog import Catalog
+from advisor.decisions.lookup.typed_values import parse_cidrs
 from advisor.decisions.needs.declarations import parse_needs
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation
@@ -92,13 +92,9 @@ def parse_name(text: str) -> str:
     return apply_changes(Design(name=DEFAULT_NAME), {"name": text}).name
 
 
-def parse_cidrs(text: str) -> tuple[str, ...]:
-    """Return the CIDRs in a list that commas or spaces separate. Raises ``AdvisorError``."""
-    try:
-        cidrs = [str(ip_network(word, strict=False)) for word in re.split(r"[,\s]+", text) if word]
-    except ValueError as problem:
-        raise AdvisorError(f"{problem}.") from None
-    if cidrs:
+def parse_allowlist(text: str) -> tuple[str, ...]:
+    """Return the CIDRs of a valid API allowlist; none for empty text. Raises ``AdvisorError``."""
+    if cidrs := parse_cidrs(text):
         apply_changes(Design(name=DEFAULT_NAME), {"control_plane.endpoint.public_cidrs": cidrs})
     return tuple(cidrs)
 

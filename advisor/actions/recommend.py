@@ -16,10 +16,9 @@ from advisor.decisions import Decision, Input
 from advisor.decisions.lookup import answer_hints
 from advisor.decisions.lookup.question_names import find_question
 from advisor.decisions.lookup.typed_values import (
-    InvalidValueError,
     format_answer,
-    parse_file_value,
     parse_flow_yaml,
+    parse_typed_value,
 )
 from advisor.decisions.lookup.unmodeled_topics import reject_unmodeled_topic
 from advisor.decisions.offers import requires_self_managed
@@ -27,6 +26,7 @@ from advisor.decisions.questions.company import ROLES, TAGS
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.inputs import InputKind
 from advisor.model import paths
+from advisor.model.amounts import InvalidValueError
 from advisor.model.changes import apply_changes
 from advisor.model.derived_fields import (
     has_derived_architecture,
@@ -239,7 +239,7 @@ def _asks_for_self_managed_stack(
     values = []
     for answer in answers:
         with suppress(AdvisorError):  # setting the answer reports it
-            value = parse_file_value(answer.decision, answer.text, design, catalog, answer.group)
+            value = parse_typed_value(answer.decision, answer.text, design, catalog, answer.group)
             values.append((answer.decision, value))
     return (get_question("tool"), Tool.CLOUDFORMATION) in values and any(
         requires_self_managed(decision, value, design) for decision, value in values
@@ -248,7 +248,7 @@ def _asks_for_self_managed_stack(
 
 def _fix_answer(session: Session, answer: _FixedAnswer, catalog: Catalog) -> None:
     decision, pool = _resolve_question(answer, session.design)
-    value = parse_file_value(decision, answer.text, session.design, catalog, pool)
+    value = parse_typed_value(decision, answer.text, session.design, catalog, pool)
     session.answer(decision, value, pool, fix=True)
 
 

@@ -127,13 +127,18 @@ def _list_catalog_options(
     return _LISTS[decision.options_from](design, catalog)
 
 
+def list_known_regions() -> list[Option]:
+    """Return the Regions whose location is known, with or without prices."""
+    return list(map(_build_region_option, _REGION_LOCATIONS))
+
+
 def _list_region_options(_: Design, catalog: Catalog) -> list[Option]:
-    return [
-        Option(
-            name, f"{name} ({_REGION_LOCATIONS[name]})" if name in _REGION_LOCATIONS else name, ""
-        )
-        for name in catalog.region_names()
-    ]
+    return list(map(_build_region_option, catalog.region_names()))
+
+
+def _build_region_option(name: str) -> Option:
+    location = _REGION_LOCATIONS.get(name)
+    return Option(name, f"{name} ({location})" if location else name, "")
 
 
 def _list_zone_options(design: Design, catalog: Catalog) -> list[Option]:

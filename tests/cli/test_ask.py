@@ -7,9 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from advisor import presets
+from advisor.catalog import bundled
 from advisor.cli.creating import dialogue
-from advisor.cli.creating.dialogue import parse_answer
 from advisor.decisions import find_decision_by_path
+from advisor.decisions.lookup.typed_values import parse_typed_value
 from advisor.errors import AdvisorError, ExitCode
 from advisor.model.vocabulary import Environment
 from advisor.presets import load
@@ -201,25 +203,32 @@ def test_lines_are_short_enough_for_any_terminal(run: Run, design: str) -> None:
 PURCHASE = find_decision_by_path("nodes.pools[].purchase")
 
 
+def parse_purchase(line):
+    design = presets.load("ha-kops")
+    pool = design.nodes.pools[0].name
+    return parse_typed_value(PURCHASE, line, design, bundled(), pool, numbered=PURCHASE.options)
+
+
 @pytest.mark.parametrize(
     ("line", "value"),
     [
         ("2", "savings-plan-1y"),
         ("on-demand", "on-demand"),
+        ("40 1, 60 2", {"on-demand": 40, "savings-plan-1y": 60}),
         ("40 on-demand, 60 committed-1y", {"on-demand": 40, "committed-1y": 60}),
         ("40 % On-Demand, 60% Reserved Instances, 1 year", {"on-demand": 40, "committed-1y": 60}),
     ],
 )
 def test_shares_are_an_answer_where_answers_can_be_mixed(line: str, value: object) -> None:
     assert PURCHASE is not None
-    assert parse_answer(PURCHASE, PURCHASE.options, line) == value
+    assert parse_purchase(line) == value
 
 
 @pytest.mark.parametrize("line", ["40 on-demand, 60 spot", "40 on-demand 60 committed-1y", "x, y"])
 def test_shares_of_nothing_that_is_sold_are_refused(line: str) -> None:
     assert PURCHASE is not None
-    with pytest.raises(AdvisorError, match="not a valid answer"):
-        parse_answer(PURCHASE, PURCHASE.options, line)
+    with pytest.raises(AdvisorError, match="not a valid value"):
+        parse_purchase(line)
 
 
 def test_shares_that_do_not_add_up_are_refused_by_the_design() -> None:

@@ -4,9 +4,8 @@ import pytest
 
 from advisor import decisions, presets
 from advisor.catalog import bundled
-from advisor.cli.creating.dialogue import parse_answer
 from advisor.decisions import Input
-from advisor.decisions.lookup.typed_values import format_answer, parse_file_value
+from advisor.decisions.lookup.typed_values import format_answer, parse_typed_value
 from advisor.decisions.notation import STRUCTURED_INPUTS
 from advisor.errors import AdvisorError, ExitCode
 from advisor.formats.writing import export
@@ -146,7 +145,8 @@ def test_every_question_takes_a_typed_answer_or_explains_why_not(preset):
         for line in ("8", "1", "0.5", "-1", "nan", "x", "-"):
             session = Session(design, lambda _: None)
             try:
-                session.answer(decision, parse_answer(decision, options, line), pool)
+                value = parse_typed_value(decision, line, design, bundled(), pool, numbered=options)
+                session.answer(decision, value, pool)
             except AdvisorError:
                 is_count = decision.id in ("pool-min", "pool-desired", "pool-max", "pool-spot")
                 assert not (is_count and line == "8"), decision.id
@@ -160,4 +160,4 @@ def test_every_value_of_a_design_file_is_a_valid_answer(preset):
         text = format_answer(value)
         if decision.input in (Input.TAINTS, Input.SUBNETS):
             text = f"[{text}]"
-        assert parse_file_value(decision, text, design, bundled(), pool) == value, decision.id
+        assert parse_typed_value(decision, text, design, bundled(), pool) == value, decision.id

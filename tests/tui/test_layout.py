@@ -15,13 +15,12 @@ from advisor import decisions, presets
 from advisor.catalog import bundled
 from advisor.decisions import Step
 from advisor.decisions.questions.zone_count import ZONE_COUNT
-from advisor.errors import AdvisorError
 from advisor.formats import eksctl
 from advisor.model import paths
 from advisor.session import Session
 from advisor.tui.decision.layout import DecisionLayout
 from advisor.tui.decision.state import DecisionState
-from advisor.tui.questions.answers import get_value_after_choice, parse_typed_answer
+from advisor.tui.questions.answers import get_value_after_choice
 from advisor.tui.questions.field_lookup import locate_question
 from advisor.tui.questions.question import QuestionKind, WizardQuestion, build_question
 from advisor.tui.questions.step_questions import QuestionFilter, build_step_questions
@@ -93,43 +92,6 @@ def test_one_of_many_is_switched_and_the_others_stay() -> None:
         "eu-central-1b",
         "eu-central-1c",
     ]
-
-
-@pytest.mark.parametrize(
-    ("text", "value"), [("12", 12), (" 12 ", 12), ("1,200", 1200), ("1.5", 1.5), ("2.0", 2)]
-)
-def test_numbers_as_people_type_them(text: str, value: float) -> None:
-    assert parse_typed_answer(asked("pods"), text, DESIGNS["ha-kops"]) == value
-
-
-@pytest.mark.parametrize("text", ["", "x", "1,5", "-1", "nan", "inf", "1e9", "12 pods"])
-def test_what_is_no_number_is_refused_with_the_range(text: str) -> None:
-    with pytest.raises(AdvisorError, match=r"from 0 to 1,000,000"):
-        parse_typed_answer(asked("pods"), text, DESIGNS["ha-kops"])
-
-
-def test_an_optional_answer_may_be_empty() -> None:
-    assert parse_typed_answer(asked("budget"), "  ", DESIGNS["ha-kops"]) is None
-
-
-def test_ranges_are_separated_by_commas_or_spaces() -> None:
-    assert parse_typed_answer(
-        asked("api-ranges"), "10.0.0.0/8, 192.0.2.0/24  198.51.100.0/24", DESIGNS["ha-kops"]
-    ) == [
-        "10.0.0.0/8",
-        "192.0.2.0/24",
-        "198.51.100.0/24",
-    ]
-
-
-@pytest.mark.long
-@given(st.text(max_size=20))
-def test_any_text_is_a_number_in_range_or_refused(text: str) -> None:
-    try:
-        value = parse_typed_answer(asked("pods"), text, DESIGNS["ha-kops"])
-    except AdvisorError:
-        return
-    assert 0 <= value <= 1_000_000
 
 
 @given(st.text(max_size=60), st.integers(min_value=0, max_value=40))

@@ -25,6 +25,7 @@ from advisor.cli.creating.company_defaults import (
     print_missing_oidc_answers,
     save_defaults_option,
 )
+from advisor.cli.creating.need_options import read_region
 from advisor.cli.creating.new import adapt_design, sizing_manifests_option, workload_option
 from advisor.cli.creating.vpc_options import VpcOptions, vpc_options
 from advisor.cli.options import DESIGN, color_option
@@ -76,6 +77,7 @@ if TYPE_CHECKING:
 @click.option("--no-input", is_flag=True, help="Keep every other answer, ask nothing and save.")
 @click.option(
     "--region",
+    type=read_region,
     metavar="REGION",
     help="Move the design to this AWS Region (default for a preset with --no-input: the Region in "
     "your settings).",

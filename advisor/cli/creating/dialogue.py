@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import re
 import sys
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from enum import StrEnum
 from typing import Any, Final
 
@@ -14,10 +14,9 @@ from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.cli.output import detect_screen
 from advisor.decisions import Decision, Input, Option, Step
-from advisor.decisions.lookup.typed_values import find_option, parse_number
-from advisor.decisions.notation import STRUCTURED_INPUTS, parse_structured_answer
+from advisor.decisions.lookup.typed_values import format_answer, is_number, parse_typed_value
 from advisor.decisions.questions import company
-from advisor.errors import AdvisorError, did_you_mean
+from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import has_derived_architecture
 from advisor.model.design import Design
@@ -49,8 +48,6 @@ _HELP: Final = (
 )
 _MAX_LISTED_OPTIONS: Final = 20
 """Longer option lists (Regions, instance types) are not printed, but any value can be typed."""
-_SHARE_SEPARATOR: Final = re.compile(r",(?!\s*\d+ years?\b)")
-"""A comma between shares, but not the one in a label such as "Reserved Instances, 1 year"."""
 _BUCKETS: Final = frozenset({"state-store", "discovery-store"})
 """Always asked, because only the wizard has an Export tab that prompts for them later."""
 _WIZARD_ONLY: Final = frozenset({"east-west-traffic", "zone-aware-routing", "peer-ranges"})
@@ -69,7 +66,6 @@ _FORMATS: Final = {
         "Example: us-east-1a private subnet-0abc123 10.0.32.0/19."
     ),
 }
-_SHARE: Final = re.compile(r"(\d{1,3})\s*%?\s+(\S.*)")
 _MAX_INVALID_ANSWERS: Final = 20
 """Limit on consecutive invalid answers, so that bad piped input cannot loop forever."""
 
@@ -196,7 +192,8 @@ class Dialogue:
             text = option.label
             if decision.input is not Input.MANY:
                 text = _describe_row(self._session.preview(decision, option.value, pool))
-            _print_wrapped(f"{number}. {text}", "  ", "   ")
+            mark = f"{number}." if _has_numbers(options) else "-"
+            _print_wrapped(f"{mark} {text}", "  ", "   ")
             if option.written:
                 _print_wrapped(" ".join(option.written.sentences.values()), "     ")
 
@@ -211,16 +208,23 @@ class Dialogue:
         elif advice.rows and decision.step is not Step.WHAT_FOR:
             _print_wrapped(advice.note, "  ")
 
+    def _read_value(
+        self, decision: Decision, options: Sequence[Option], pool: str | None, line: str
+    ) -> Any:
+        if not sys.stdin.isatty():  # scripts rely on these two differences from --answer
+            if decision.optional and line == "none":
+                return None
+            if not decision.pool:
+                decision = replace(decision, maximum=None)  # only the design limits a number
+        design, numbered = self._session.design, options if _has_numbers(options) else ()
+        return parse_typed_value(decision, line, design, self._catalog, pool, numbered=numbered)
+
     def _try_apply_answer(
         self, decision: Decision, options: Sequence[Option], pool: str | None, line: str
     ) -> bool:
         before = self._session.design
         try:
-            if decision.input in STRUCTURED_INPUTS:
-                text = "" if line in ("-", "none") else line
-                value = parse_structured_answer(decision.input, text, before)
-            else:
-                value = parse_answer(decision, options, line)
+            value = self._read_value(decision, options, pool, line)
             row = self._session.preview(decision, value, pool)
             self._session.answer(decision, value, pool)
         except AdvisorError as problem:
@@ -325,31 +329,21 @@ def _spell_answer(recommendation: Recommendation, options: Sequence[Option]) -> 
     if isinstance(recommendation.value, list):
         return ", ".join(recommendation.value)
     values = [option.value for option in options]
-    if recommendation.value in values:
+    if recommendation.value not in values:
+        return recommendation.label
+    if _has_numbers(options):
         return f"{recommendation.label} (option {values.index(recommendation.value) + 1})"
-    return recommendation.label
+    return f"{recommendation.label} (type {format_answer(recommendation.value)})"
 
 
-def parse_answer(decision: Decision, options: Sequence[Option], line: str) -> Any:
-    """Parse ``line`` as option numbers or as a literal value.
+def _has_numbers(options: Sequence[Option]) -> bool:
+    """Return whether the prompt numbers ``options``.
 
-    Raises ``AdvisorError`` if it matches no option.
+    A person who types 3 at "3 nodes" means that value, while a script means the third option.
     """
-    if decision.optional and line in ("-", "none", "not set", "not stated"):
-        return None
-    if decision.input in (Input.CHOICE, Input.SWITCH) and options:
-        return _parse_percentage_mix(decision, options, line) or _parse_option(
-            decision, options, line
-        )
-    words = [word for word in line.replace(",", " ").split() if word not in ("-", "none")]
-    if decision.input is Input.MANY and options:
-        return [_parse_option(decision, options, word) for word in words]
-    if decision.input in (Input.RANGES, Input.MANY):
-        return words
-    # The dependent changes of a node group compare its numbers before the design validates them.
-    return (
-        parse_number(decision, line) if decision.input is Input.NUMBER and decision.pool else line
-    )
+    if sys.stdin.isatty() and any(map(is_number, options)):
+        return False
+    return len(options) <= _MAX_LISTED_OPTIONS
 
 
 def summarize_design_status(session: Session) -> str:
@@ -369,36 +363,6 @@ def summarize_design_status(session: Session) -> str:
         if goal.met is False and goal.id not in ("budget", *scenarios)
     )
     return f"{'; '.join(parts)}; {summarize_finding_counts(evaluation.findings)}."
-
-
-def _parse_option(decision: Decision, options: Sequence[Option], word: str) -> Any:
-    if word.isdecimal() and 1 <= int(word) <= len(options) <= _MAX_LISTED_OPTIONS:
-        return options[int(word) - 1].value
-    if option := find_option(decision, options, word):
-        return option.value
-    numbers = (
-        f" Type a number from 1 to {len(options)}." if len(options) <= _MAX_LISTED_OPTIONS else ""
-    )
-    raise AdvisorError(
-        f'"{printable(word)}" is not a valid answer.{numbers}',
-        hint=did_you_mean(word, [str(option.value) for option in options], otherwise=""),
-    )
-
-
-def _parse_percentage_mix(
-    decision: Decision, options: Sequence[Option], line: str
-) -> dict[str, int] | None:
-    """Parse a mix such as ``40 on-demand, 60 committed-1y``; None if it is not one."""
-    if not any(isinstance(option.value, dict) for option in options):
-        return None
-    single = [option for option in options if not isinstance(option.value, dict)]
-    parts = [_SHARE.fullmatch(part.strip()) for part in _SHARE_SEPARATOR.split(line)]
-    found = {}
-    for part in parts:
-        if part is None:
-            return None
-        found[_parse_option(decision, single, part[2])] = int(part[1])
-    return found
 
 
 def _list_error_messages(problem: AdvisorError) -> list[str]:

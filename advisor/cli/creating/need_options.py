@@ -2,50 +2,63 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Final
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
 
 import click
 
 if TYPE_CHECKING:
     from advisor.decisions.needs.need import Need
-
-_GIB: Final = 2**30
-_QUANTITY: Final = re.compile(r"(.*[0-9.]) ?([A-Za-z]*)")
-CPU_SUFFIXES: Final = {"m": 0.001}
-BYTE_SUFFIXES: Final = {
-    f"{prefix}{ending}": base**power / _GIB
-    for base, prefixes in ((1024, ("Ki", "Mi", "Gi", "Ti")), (1000, ("k", "M", "G", "T")))
-    for power, prefix in enumerate(prefixes, start=1)
-    for ending in ("", "B")
-}
+    from advisor.model.needs.need_form import Number
 
 
-class QuantityType(click.ParamType[float]):
-    """A number in the option's own unit, or with one of the suffixes in ``factors``."""
+class AmountType(click.ParamType[float]):
+    """A number in the option's unit, with any suffix that an answer can have."""
 
-    name = "quantity"
-
-    def __init__(
-        self, factors: Mapping[str, float], low: float, high: float, examples: str
-    ) -> None:
-        self._factors = {"": 1.0, **factors}
-        self._low, self._high = low, high
-        self._examples = examples
+    def __init__(self, kind: Number) -> None:
+        self.name = "integer" if kind.whole else "number"
+        self._kind = kind
 
     def convert(
         self, value: Any, param: click.Parameter | None, ctx: click.Context | None
     ) -> float:
-        """Return the quantity in the option's own unit."""
-        number, suffix = match.groups() if (match := _QUANTITY.fullmatch(str(value))) else ("", "")
+        """Return the amount in the option's own unit."""
+        from advisor.model.amounts import InvalidValueError, parse_amount
+
         try:
-            amount = float(number) * self._factors[suffix]
-        except (KeyError, ValueError):
-            self.fail(f"expected a quantity such as {self._examples}, not {value!r}.", param, ctx)
-        if not self._low <= amount <= self._high:
-            self.fail(f"{value} is not in the range {self._low:,} to {self._high:,}.", param, ctx)
-        return amount
+            amount = parse_amount(str(value), self._kind)
+        except InvalidValueError as problem:
+            self.fail(problem.message, param, ctx)
+        return amount if self._kind.whole else float(amount)
+
+
+class AnswerChoice(click.Choice[str]):
+    """One of the values of the question for a field, or its label or synonym."""
+
+    def __init__(self, values: Sequence[str], path: str) -> None:
+        super().__init__([str(value) for value in values])
+        self._path = path
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> str:
+        """Return the value as the design file writes it."""
+        return super().convert(_normalize_answer(self._path, value), param, ctx)
+
+
+def read_region(text: str) -> str:
+    """Return the Region that ``text`` names by its code or city. Other text is rejected later."""
+    return _normalize_answer("placement.region", text)
+
+
+def _normalize_answer(path: str, text: str) -> str:
+    from advisor.decisions import find_decision_by_path
+    from advisor.decisions.lookup.typed_values import normalize_value
+
+    decision = find_decision_by_path(path)
+    return normalize_value(decision, text) if decision else text
+
+
+def _normalize_list(path: str, text: str) -> str:
+    return ",".join(_normalize_answer(path, word) for word in text.split(","))
 
 
 class TupleType(click.ParamType[tuple[Any, ...]]):
@@ -111,6 +124,7 @@ def _create_option(need: Need) -> click.Option:
     elif isinstance(need.kind, AnyOf):  # the API splits lists, and rejects unknown values
         listed = f"[{'|'.join(need.kind.values)}]"
         settings |= {"multiple": True, "metavar": need.metavar or listed}
+        settings["type"] = lambda text: _normalize_list(need.path, text)
     elif isinstance(need.kind, Scenarios):
         settings["multiple"] = True
     else:
@@ -121,17 +135,15 @@ def _create_option(need: Need) -> click.Option:
 
 def _create_type(need: Need) -> click.ParamType[Any]:
     from advisor.decisions.needs.need import Parts
-    from advisor.model.needs.need_form import Number, OneOf, Quantity
+    from advisor.model.needs.need_form import Number, OneOf, Region
 
     match need.kind:
-        case Number(low, high, whole=whole, quantity=None):
-            return click.IntRange(int(low), int(high)) if whole else click.FloatRange(low, high)
-        case Number(low, high, quantity=Quantity.CPU):
-            return QuantityType(CPU_SUFFIXES, low, high, "16 or 2500m")
-        case Number(low, high, quantity=Quantity.BYTES):
-            return QuantityType(BYTE_SUFFIXES, low, high, "64Gi, 512Mi or 64 (GiB)")
+        case Number() as number:
+            return AmountType(number)
         case OneOf() as choice:
-            return click.Choice([str(value) for value in choice.offered])
+            return AnswerChoice(choice.offered, need.path)
+        case Region():
+            return click.types.FuncParamType(read_region)
         case Parts(parts, example):
             return TupleType(tuple(map(_create_type, parts)), f"{need.metavar} such as {example}")
         case _:

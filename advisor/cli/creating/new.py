@@ -11,6 +11,7 @@ import click
 from advisor.cli import COMMANDS
 from advisor.cli.common import CommonOptions, report_input
 from advisor.cli.creating.company_defaults import PresetDefaults
+from advisor.cli.creating.need_options import read_region
 from advisor.cli.options import (
     DESIGN,
 )
@@ -46,7 +47,7 @@ sizing_manifests_option = click.option(
     type=DESIGN,
     help="Preset or design to start from (default: ha-kops). Run `designs presets` for a list.",
 )
-@click.option("--region", metavar="REGION", help="AWS Region, such as eu-west-1.")
+@click.option("--region", type=read_region, metavar="REGION", help="AWS Region, such as eu-west-1.")
 @workload_option
 @sizing_manifests_option
 def new(

@@ -18,7 +18,6 @@ from advisor.decisions.lookup.typed_values import (
     find_option,
     format_answer,
     list_values,
-    remove_unit,
 )
 from advisor.decisions.offers import (
     build_offered_answer_patch,
@@ -28,6 +27,7 @@ from advisor.decisions.offers import (
 )
 from advisor.errors import AdvisorError, find_misspelled_name
 from advisor.model import paths
+from advisor.model.amounts import names_unit
 from advisor.model.design import Design
 from advisor.model.text import printable
 
@@ -142,7 +142,7 @@ def _takes_value(decision: Decision, options: Sequence[Option], text: str) -> bo
     if decision.id.endswith(("-range", "-ranges")):
         return _is_cidr(first)
     if decision.input is Input.NUMBER:
-        return remove_unit(decision, text) != text
+        return names_unit(text, decision.unit)
     word = first if decision.input is Input.MANY else text
     return find_option(decision, options, word) is not None
 

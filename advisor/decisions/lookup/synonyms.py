@@ -71,11 +71,6 @@ _COMMON_VALUE_SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = {
     "none": ("no", "off", "disabled", "false"),
 }
 
-UNIT_SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = {
-    "GiB": ("gi",),
-    "USD/month": ("/month", "a month"),
-}
-
 _SEPARATOR_BESIDE_LETTER: Final = re.compile(r"(?<=[a-z])[\s_,/-]+|[\s_,/-]+(?=[a-z])")
 
 

@@ -1,32 +1,39 @@
-"""Converts typed text to the value of a field, for ``ask`` and for ``ID=VALUE`` answers."""
+"""Converts typed text to the value of a field, for the wizard and for every command."""
 
 from __future__ import annotations
 
 import json
 import math
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from ipaddress import ip_interface
 from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.decisions.decision import Decision, Input, Option, Value
-from advisor.decisions.lookup.synonyms import UNIT_SYNONYMS, list_value_synonyms, normalize_word
+from advisor.decisions.lookup.synonyms import list_value_synonyms, normalize_word
 from advisor.decisions.notation import STRUCTURED_INPUTS, parse_structured_answer
 from advisor.decisions.offers import list_offered_options
+from advisor.decisions.options import list_known_regions
 from advisor.decisions.registry import are_values_equal, find_node_group
 from advisor.errors import AdvisorError, find_misspelled_name
+from advisor.model import paths
+from advisor.model.amounts import NOT_SET_WORDS, InvalidValueError, parse_amount
 from advisor.model.design import Design
+from advisor.model.documents.validation_errors import list_field_types
+from advisor.model.needs.need_form import Number
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.text import printable
 
-_NOT_SET: Final = ("", "null", "~")
+_NONE: Final = "none"
+"""Unlike the words for "not set", this is an empty list if there are options."""
 _ARCHITECTURES: Final = {"x86_64": "amd64", "arm64": "arm64"}
 _NUMBER: Final = re.compile(r"\d+(\.\d+)?")
-_AMOUNT: Final = re.compile(r"(?P<number>(\d{1,3}(,\d{3})+|\d+)(\.\d+)?) ?(?P<unit>\D*)")
-
-
-class InvalidValueError(AdvisorError):
-    """The text is no answer to the question, whatever the design."""
+_S3_LOCATIONS: Final = ("state-store", "discovery-store")
+_BUCKET_NAME: Final = re.compile(r"[a-z0-9][a-z0-9.-]+")
+_SHARE: Final = re.compile(r"(\d{1,3})\s*%?\s+(\S.*)")
+_SHARE_SEPARATOR: Final = re.compile(r",(?!\s*\d+ years?\b)")
+"""A comma between shares, but not the one in a label such as "Reserved Instances, 1 year"."""
 
 
 def format_answer(value: Value) -> str:
@@ -36,93 +43,131 @@ def format_answer(value: Value) -> str:
     return value if isinstance(value, str) else json.dumps(value)
 
 
-def parse_number(decision: Decision, text: str) -> int | float:
-    """Parse the answer to a number question. Raises ``AdvisorError`` if it is out of bounds."""
-    try:
-        number = float(text)
-    except ValueError:
-        number = math.nan
-    low, high = decision.minimum, decision.maximum
-    is_in_bounds = (low is None or number >= low) and (high is None or number <= high)
-    if not (math.isfinite(number) and is_in_bounds):
-        bounds = f" from {low:,g} to {high:,.0f}" if low is not None and high is not None else ""
-        raise InvalidValueError(
-            f'"{printable(text)}" is not a valid answer. Type a number{bounds}.',
-            hint=f"The unit is {decision.unit}." if decision.unit and math.isnan(number) else "",
-        )
-    return int(number) if number.is_integer() else number
-
-
-def parse_file_value(
-    decision: Decision, text: str, design: Design, catalog: Catalog, pool: str | None
+def parse_typed_value(
+    decision: Decision,
+    text: str,
+    design: Design,
+    catalog: Catalog,
+    pool: str | None = None,
+    *,
+    numbered: Sequence[Option] = (),
 ) -> Value:
     """Parse a value as the design file writes it or the wizard shows it. A list needs no brackets.
+
+    ``numbered`` are the options that a prompt has listed with numbers, which then select them.
 
     Raises ``AdvisorError``, whose hint lists the valid values of a choice.
     """
     text = text.strip()
-    # An empty list of CIDRs admits no network, so only "null" unsets one.
-    if (decision.optional and text in _NOT_SET) or (decision.input, text) == (Input.RANGES, "null"):
+    if _unsets_answer(decision, text):
         return None
     if decision.input is Input.NUMBER:
-        is_unset = decision.optional and text.lower() in ("none", "not set")
-        return None if is_unset else parse_number(decision, remove_unit(decision, text))
+        return parse_amount(text, _get_number_kind(decision))
     if decision.input is Input.TEXT:
-        return text
+        is_bucket = decision.id in _S3_LOCATIONS and _BUCKET_NAME.fullmatch(text)
+        return f"s3://{text}" if is_bucket else text
+    if decision.input is Input.RANGES:
+        return parse_cidrs(text)
     if decision.input in STRUCTURED_INPUTS:
         return _parse_either_notation(decision.input, text, design)
     options = list_offered_options(decision, design, catalog, pool)
     options += tuple(o for o in decision.options if o.history and o.applies(design))
-    if decision.input in (Input.MANY, Input.RANGES):
-        # As at the prompt, "none" empties a list of options.
-        is_empty = options and text.lower() == "none"
-        listed = "" if is_empty else text.removeprefix("[").removesuffix("]")
-        words = _split_list(decision, options, listed)
+    if decision.input is Input.MANY:
+        words = split_list(text, lambda part: find_option(decision, options, part) is not None)
         if decision.id == "pool-types" and pool is not None:
             _check_architecture(words, find_node_group(design, pool), catalog)
         if not options:
-            return [_unquote(word) for word in words]
-        return [_match_option(decision, options, word) for word in words]
-    if text.startswith("{") and any(isinstance(option.value, dict) for option in options):
+            return words
+        return [_match_option(decision, options, word, numbered) for word in words]
+    return _parse_mix(decision, options, text, numbered) or _match_option(
+        decision, options, text, numbered
+    )
+
+
+def _unsets_answer(decision: Decision, text: str) -> bool:
+    """Return whether ``text`` leaves the question without an answer."""
+    if not decision.optional:
+        # An empty list of CIDRs admits no network, so only "null" unsets one.
+        return decision.input is Input.RANGES and text == "null"
+    if text.lower() == _NONE:
+        return decision.input is not Input.MANY and not find_option(
+            decision, decision.options, text
+        )
+    return text.lower() in NOT_SET_WORDS
+
+
+def _get_number_kind(decision: Decision) -> Number:
+    """Return the bounds and the unit of a question, and whether its field holds whole numbers."""
+    types = list_field_types(Design, paths.parse(decision.path.replace("[]", "[0]")))
+    return Number(
+        low=decision.minimum or 0,
+        high=math.inf if decision.maximum is None else decision.maximum,
+        unit=decision.unit,
+        whole=int in types,
+    )
+
+
+def parse_cidrs(text: str) -> list[str]:
+    """Parse a list of CIDRs, in which an address stands for itself. Raises ``AdvisorError``."""
+    cidrs = []
+    for word in split_list(text):
+        try:
+            address = ip_interface(word)
+        except ValueError:
+            raise InvalidValueError(
+                f'"{printable(word)}" is not a valid answer. Type an IP address or a CIDR, '
+                "such as 10.0.0.0/16."
+            ) from None
+        if address.ip != address.network.network_address:  # dropping the host bits would widen it
+            raise InvalidValueError(
+                f'"{printable(word)}" is not a valid answer. Type {address.ip} for that address, '
+                f"or {address.network} for its network."
+            )
+        cidrs.append(str(address.network))
+    return cidrs
+
+
+def _parse_mix(
+    decision: Decision, options: Sequence[Option], text: str, numbered: Sequence[Option]
+) -> Value:
+    """Parse shares such as ``40 on-demand, 60 committed-1y``; None if ``text`` has none."""
+    single = [option for option in options if not isinstance(option.value, dict)]
+    if len(single) == len(options) or find_option(decision, options, text):
+        return None
+    if text.startswith("{"):
         return parse_flow_yaml(text)
-    return _match_option(decision, options, text)
+    numbered = [option for option in numbered if option in single]
+    shares = {}
+    for part in _SHARE_SEPARATOR.split(text):
+        if (share := _SHARE.fullmatch(part.strip())) is None:
+            return None
+        shares[_match_option(decision, single, share[2], numbered)] = int(share[1])
+    return shares
 
 
-def remove_unit(decision: Decision, text: str) -> str:
-    """Reduce an amount as the wizard shows it, such as "$1,500" or "64 GiB", to its number."""
-    is_money = decision.unit.startswith("USD")
-    amount = _AMOUNT.fullmatch(text.removeprefix("$") if is_money else text)
-    if amount is None:
-        return text
-    unit = decision.unit.lower()
-    spellings = ("", unit, unit.partition("/")[0], unit.removesuffix("s"))
-    if amount["unit"].lower() not in (*spellings, *UNIT_SYNONYMS.get(decision.unit, ())):
-        return text
-    return amount["number"].replace(",", "")
-
-
-def _split_list(decision: Decision, options: Sequence[Option], text: str) -> list[str]:
+def split_list(text: str, is_label: Callable[[str], bool] = lambda _: False) -> list[str]:
     """Split at commas, and at the spaces that are not part of a label."""
     words = []
-    for part in text.split(","):
-        is_label = find_option(decision, options, _unquote(part.strip())) is not None
-        words += [part.strip()] if is_label else part.split()
-    return words
+    for part in text.removeprefix("[").removesuffix("]").split(","):
+        words += [part.strip()] if is_label(_unquote(part.strip())) else part.split()
+    return [_unquote(word) for word in words if word.lower() not in ("-", _NONE)]
 
 
 def _parse_either_notation(kind: Input, text: str, design: Design) -> Value:
     """Accept the design file's form too. In tags and roles, 007 and true are text."""
+    if text.lower() in (*NOT_SET_WORDS, _NONE):
+        text = ""
     if kind not in (Input.TAGS, Input.ROLES):
         is_yaml = text.startswith(("[", "{"))
         return parse_flow_yaml(text) if is_yaml else parse_structured_answer(kind, text, design)
     if text.startswith("{" if kind is Input.TAGS else "["):
         return parse_flow_yaml(text, keeps_text=True)
-    return parse_structured_answer(kind, "" if text in (*_NOT_SET, "none") else text, design)
+    return parse_structured_answer(kind, text, design)
 
 
 def _check_architecture(words: Sequence[str], group: NodePool, catalog: Catalog) -> None:
     """Reject an instance type that is not offered because it has another CPU architecture."""
-    for name in map(_unquote, words):
+    for name in words:
         facts = catalog.instance_type(name)
         architecture = _ARCHITECTURES.get(facts.arch) if facts else None
         if architecture is not None and architecture != group.architecture:
@@ -150,9 +195,15 @@ def find_option(decision: Decision, options: Sequence[Option], word: str) -> Opt
 
 
 def normalize_value(decision: Decision, text: str) -> str:
-    """Replace the label or synonym of a declared option by its value, and keep any other text."""
-    option = find_option(decision, decision.options, _unquote(text.strip()))
+    """Replace the label or synonym of an option by its value. This needs no design or prices."""
+    options = list_known_regions() if decision.options_from == "regions" else decision.options
+    option = find_option(decision, options, _unquote(text.strip()))
     return format_answer(option.value) if option else text
+
+
+def is_number(option: Option) -> bool:
+    """Return whether the value of ``option`` could be taken for its position in a list."""
+    return bool(_NUMBER.fullmatch(format_answer(option.value)))
 
 
 def _is_value_of(option: Option, word: str) -> bool:
@@ -185,8 +236,12 @@ def list_values(options: Sequence[Option]) -> list[str]:
     return list(dict.fromkeys(values))
 
 
-def _match_option(decision: Decision, options: Sequence[Option], text: str) -> Value:
+def _match_option(
+    decision: Decision, options: Sequence[Option], text: str, numbered: Sequence[Option]
+) -> Value:
     word = _unquote(text)
+    if word.isdecimal() and 1 <= float(word) <= len(numbered):
+        return numbered[int(float(word)) - 1].value
     if option := find_option(decision, options, word):
         return option.value
     valid = list_values(options)

@@ -26,7 +26,6 @@ from advisor.model.needs.need_form import (
     FormField,
     Number,
     OneOf,
-    Quantity,
     Row,
     Scenarios,
     Switch,
@@ -271,7 +270,7 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "vcpus",
         "--vcpus",
-        Number(0, 10**6, "vCPUs", quantity=Quantity.CPU),
+        Number(0, 10**6, "vCPUs"),
         "Total CPU requests, such as 16 or 2500m (default: estimated from --pods).",
         FormField(_REQUESTS_ROW, placeholder="estimate"),
         path="workload.cpu_requests_vcpus",
@@ -281,7 +280,7 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "memory_gib",
         "--memory",
-        Number(0, 10**7, "GiB", quantity=Quantity.BYTES),
+        Number(0, 10**7, "GiB"),
         "Total memory requests, such as 64Gi; a plain number is GiB (default: estimated from "
         "--pods).",
         FormField(_REQUESTS_ROW, placeholder="estimate"),
@@ -297,7 +296,7 @@ NEEDS: Final[tuple[Need, ...]] = (
                 Need(
                     "largest_pod_vcpus",
                     "",
-                    Number(0, need_settings.LARGEST_REQUEST, "vCPUs", quantity=Quantity.CPU),
+                    Number(0, need_settings.LARGEST_REQUEST, "vCPUs"),
                     "",
                     FormField(_LARGEST_POD_ROW, placeholder="average"),
                     path="goals.largest_pod_vcpus",
@@ -309,7 +308,7 @@ NEEDS: Final[tuple[Need, ...]] = (
                 Need(
                     "largest_pod_gib",
                     "",
-                    Number(0, need_settings.LARGEST_REQUEST, "GiB", quantity=Quantity.BYTES),
+                    Number(0, need_settings.LARGEST_REQUEST, "GiB"),
                     "",
                     FormField(_LARGEST_POD_ROW, placeholder="average"),
                     path="goals.largest_pod_gib",
@@ -343,7 +342,7 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "gpu_memory_gib",
         "--gpu-memory",
-        Number(1, need_settings.LARGEST_REQUEST, "GiB", quantity=Quantity.BYTES),
+        Number(1, need_settings.LARGEST_REQUEST, "GiB"),
         "Memory of each GPU, such as 40Gi or 24G (default: the cheapest GPU).",
         FormField(_GPU_ROW, placeholder="any", suffix="GiB each"),
         metavar="SIZE",
@@ -371,7 +370,7 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "local_disk_gib",
         "--local-disk",
-        Number(1, need_settings.LARGEST_REQUEST, "GiB", quantity=Quantity.BYTES),
+        Number(1, need_settings.LARGEST_REQUEST, "GiB"),
         "NVMe scratch space for each of --local-disk-pods, such as 500Gi (default: none). "
         "The nodes get the label instance-store=nvme.",
         FormField(_DISK_ROW, placeholder="none", suffix="GiB for"),
@@ -399,12 +398,13 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "peak_factor",
         "--peak-factor",
-        Number(1, 100, "times the requests"),
+        Number(1, 100, "times"),
         "Peak demand as a multiple of the requests, for stateless pods without an HPA "
         f"(default: {DEFAULT_PEAK_FACTOR}).",
         FormField(
             Row("Peak", "The cluster must be able to scale out to this multiple of the requests."),
             initial=DEFAULT_PEAK_FACTOR,
+            suffix="times the requests",
         ),
         metavar="FACTOR",
         path="workload.peak_factor",
@@ -412,14 +412,15 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "hours_per_week",
         "--hours-per-week",
-        Number(1, _ALL_WEEK, "hours per week", whole=True),
+        Number(1, _ALL_WEEK, "hours/week", whole=True),
         f"Hours that the pods run. Node groups scale to zero in between (default: {_ALL_WEEK}).",
         FormField(
             Row(
                 "Running time",
                 f"A week has {_ALL_WEEK} hours. If you enter fewer, the worker nodes scale to zero "
                 "for the others.",
-            )
+            ),
+            suffix="hours per week",
         ),
         default=_ALL_WEEK,
         metavar="HOURS",
@@ -624,13 +625,14 @@ NEEDS: Final[tuple[Need, ...]] = (
     Need(
         "node_fee_usd",
         "--node-fee",
-        Number(0, 100_000, "USD per node and month"),
+        Number(0, 100_000, "USD/month"),
         "Monthly fee per worker node for licensed agents (default: none).",
         FormField(
             Row(
                 "Agent fee",
                 "License fees of monitoring or security agents, which favor fewer, larger nodes.",
             ),
+            suffix="USD per node and month",
             placeholder="none",
         ),
         metavar="USD",

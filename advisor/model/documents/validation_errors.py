@@ -41,11 +41,17 @@ def resolve_error_path(loc: Path, model: type[BaseModel], tree: object) -> Path:
     return tuple(path)
 
 
-def list_valid_keys(model: type[BaseModel], path: Sequence[PathPart]) -> set[str]:
-    """Return the valid keys of the mapping at ``path`` in ``model``."""
+def list_field_types(model: type[BaseModel], path: Sequence[PathPart]) -> list[Any]:
+    """Return the types that the value at ``path`` in ``model`` can have."""
     kinds: list[Any] = [model]
     for part in path:
         kinds = [kind for outer in kinds for kind in _list_child_types(outer, part)]
+    return kinds
+
+
+def list_valid_keys(model: type[BaseModel], path: Sequence[PathPart]) -> set[str]:
+    """Return the valid keys of the mapping at ``path`` in ``model``."""
+    kinds = list_field_types(model, path)
     return {key for kind in kinds if (each := _as_model_class(kind)) for key in each.model_fields}
 
 

@@ -42,7 +42,7 @@ ENVIRONMENT: Final = FormNeed(
 )
 PODS: Final = FormNeed(
     "pods",
-    Number(1, MOST_PODS, whole=True),
+    Number(1, MOST_PODS, "pods", whole=True),
     FormField(
         Row(
             "Size",
@@ -55,7 +55,7 @@ PODS: Final = FormNeed(
 )
 BUDGET: Final = FormNeed(
     "budget_usd",
-    Number(1, 10**9, "USD per month", whole=True),
+    Number(1, 10**6, "USD/month", whole=True),
     FormField(
         Row(
             "Budget",
@@ -63,6 +63,7 @@ BUDGET: Final = FormNeed(
             "for no limit.",
         ),
         placeholder="no limit",
+        suffix="USD per month",
     ),
 )
 REGION: Final = FormNeed(

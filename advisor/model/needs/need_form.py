@@ -3,17 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from enum import Enum, StrEnum, auto
+from enum import StrEnum
 from typing import Any, NamedTuple
-
-
-class Quantity(Enum):
-    """The Kubernetes notation that the command line also accepts for a number."""
-
-    CPU = auto()
-    """Such as 2500m, for vCPUs."""
-    BYTES = auto()
-    """Such as 64Gi or 1T, for GiB."""
 
 
 class Number(NamedTuple):
@@ -23,7 +14,6 @@ class Number(NamedTuple):
     high: float
     unit: str = ""
     whole: bool = False
-    quantity: Quantity | None = None
 
 
 class Switch(NamedTuple):

@@ -6,7 +6,10 @@ import math
 from collections.abc import Collection
 from typing import Final
 
+from pydantic import ValidationError
+
 from advisor.catalog import Catalog
+from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import (
     REQUEST_FIELDS,
@@ -16,6 +19,7 @@ from advisor.model.derived_fields import (
     record_requests,
 )
 from advisor.model.design import Design
+from advisor.model.needs.first_needs import MOST_PODS
 from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.sections.shapes import has_only_totals
 from advisor.plan.pods.workloads import SIZES, get_default_pod_requests
@@ -34,10 +38,16 @@ ESTIMATES: Final = (
 )
 
 
+class WorkloadTooLargeError(AdvisorError):
+    """An estimate exceeds the largest value that its field can hold."""
+
+
 def estimate_workload(design: Design, fields: Collection[str], catalog: Catalog) -> Design:
     """Return ``design`` with an estimate in each of ``fields``.
 
     Requests and Services follow the pods. Traffic and logs follow the CPU requests and the hours.
+
+    Raises ``WorkloadTooLargeError``.
     """
     workload, goals = design.workload, design.goals
     vcpus, memory_gib = get_default_pod_requests(catalog)
@@ -61,7 +71,14 @@ def estimate_workload(design: Design, fields: Collection[str], catalog: Catalog)
     }
     if not changes:
         return design
-    estimated = paths.replace(design, changes)
+    try:
+        estimated = paths.replace(design, changes)
+    except ValidationError:
+        raise WorkloadTooLargeError(
+            f"Cannot estimate the traffic of {workload.pods:,} pods with {total_vcpus:,.0f} vCPUs, "
+            "because it exceeds the limits of a design.",
+            hint=f"Split the workload. Kubernetes supports up to {MOST_PODS:,} pods in a cluster.",
+        ) from None
     # The nodes are counted before the answer is recorded, and depend on what is an estimate.
     stays_estimated = has_addon_allowance(design) and set(REQUEST_FIELDS) <= set(fields)
     return record_requests(estimated) if stays_estimated else estimated

@@ -5,15 +5,18 @@ from __future__ import annotations
 from decimal import Decimal
 from typing import Final, NamedTuple
 
-from pydantic import ValidationError
-
 from advisor.catalog import Catalog
 from advisor.decisions.decision import Value
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import Design
 from advisor.model.sections.shapes import has_only_totals
 from advisor.plan.pods.workloads import get_default_pod_requests
-from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS, estimate_requests
+from advisor.recommend.answers.estimates import (
+    CPU_REQUESTS,
+    MEMORY_REQUESTS,
+    WorkloadTooLargeError,
+    estimate_requests,
+)
 from advisor.recommend.needs import PodRequests
 from advisor.recommend.proposals.alternatives import Alternatives
 
@@ -42,7 +45,7 @@ def price_pod_sizes(alternatives: Alternatives, catalog: Catalog) -> tuple[PodSi
             answers = _replace_guessed_shapes(design, pod, catalog)
         try:
             resized = alternatives.derive(answers) if answers else None
-        except ValidationError:  # the traffic of so many large pods exceeds the limits of a design
+        except WorkloadTooLargeError:
             continue
         if resized and not resized.evaluation.bill.unpriced:
             totals.append(PodSizeTotal(pod, resized.total))

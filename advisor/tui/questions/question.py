@@ -12,6 +12,7 @@ from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.changes.update_behavior import is_irreversible
 from advisor.decisions import Decision, Input, Option
+from advisor.decisions.lookup.typed_values import parse_typed_value
 from advisor.decisions.notation import (
     STRUCTURED_INPUTS,
     format_structured_answer,
@@ -108,6 +109,11 @@ class WizardQuestion:
     status: AnswerStatus | None = None
     can_follow: bool = False
     """Whether the answer is the user's, and would follow the others if it were handed back."""
+
+    def parse(self, text: str, design: Design, catalog: Catalog) -> Any:
+        """Return the answer that ``text`` stands for. Raises ``AdvisorError``."""
+        assert self.decision is not None, "only a decision has a typed answer"
+        return parse_typed_value(self.decision, text, design, catalog, self.pool)
 
     @property
     def prompt(self) -> str:

@@ -12,7 +12,7 @@ from advisor.decisions.registry import are_values_equal
 from advisor.errors import AdvisorError
 from advisor.tui.decision.state import Previews
 from advisor.tui.nodes.shortlists import shorten_option_list
-from advisor.tui.questions.answers import get_value_after_choice, parse_typed_answer
+from advisor.tui.questions.answers import get_value_after_choice
 from advisor.tui.questions.question import QuestionKind, WizardQuestion
 from advisor.tui.threads.preview_thread import PreviewThread, ThreadSession, simulate_scenarios
 from advisor.tui.threads.timers import call_after
@@ -77,7 +77,7 @@ class OptionPreviewer:
 
         def evaluate() -> None:
             try:
-                value = parse_typed_answer(question, text, self._session.design)
+                value = question.parse(text, self._session.design, self._session.catalog)
             except AdvisorError:  # invalid input is reported on Enter
                 show(None)
             else:

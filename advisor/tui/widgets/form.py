@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, ClassVar, Final
+from typing import Any, ClassVar
 
 from textual import events
 from textual.binding import Binding, BindingType
@@ -14,9 +14,9 @@ from textual.widget import Widget
 from textual.widgets import Checkbox, Input, RadioButton, RadioSet, Select, Static
 
 from advisor.errors import AdvisorError
+from advisor.model.amounts import NOT_SET_WORDS, parse_amount
+from advisor.model.needs.need_form import Number
 from advisor.tui.rendering.theme import CHOSEN, OPEN, TICKED, UNTICKED
-
-_NUMBER_CHARACTERS: Final = r"\$?[0-9,.]*"
 
 
 class _ChoiceButton(RadioButton):
@@ -187,37 +187,29 @@ class TextField(Input):
 
 
 class NumberField(TextField):
-    """A number within a range. With a ``placeholder`` it is optional, and None if empty."""
+    """An amount. With a ``placeholder`` it is optional, and None if empty."""
 
-    def __init__(
-        self,
-        name: str,
-        low: float,
-        high: float,
-        *,
-        value: str = "",
-        placeholder: str = "",
-        whole: bool = False,
-    ) -> None:
-        self._low, self._high, self._whole, self._optional = low, high, whole, bool(placeholder)
-        super().__init__(name, self._parse_number, value, placeholder)
-        self.restrict = _NUMBER_CHARACTERS
+    def __init__(self, name: str, kind: Number, value: str = "", placeholder: str = "") -> None:
+        self._kind = kind
+        super().__init__(name, self._read_amount, value, placeholder)
 
     def is_command(self, character: str | None) -> bool:
-        """Leave letters and the question mark to their commands."""
-        return character is not None and (character.isalpha() or character == "?")
+        """Leave a letter to its command if it would be the first character of the amount."""
+        return character == "?" or (min(self.selection) == 0 and is_command_letter(character))
 
-    def _parse_number(self, text: str) -> float | None:
-        if not text and self._optional:
+    def on_input_changed(self) -> None:
+        """Keep the footer to the keys that are still commands."""
+        self.refresh_bindings()
+
+    def _read_amount(self, text: str) -> float | None:
+        if self.placeholder and text.lower() in (*NOT_SET_WORDS, "none"):
             return None
-        try:
-            number = (int if self._whole else float)(text.removeprefix("$").replace(",", ""))
-        except ValueError:
-            number = None
-        if number is None or not self._low <= number <= self._high:
-            kind = "a whole number" if self._whole else "a number"
-            raise AdvisorError(f"Enter {kind} from {self._low:,} to {self._high:,}.")
-        return number
+        return parse_amount(text, self._kind)
+
+
+def is_command_letter(character: str | None) -> bool:
+    """Return whether ``character`` is a letter that starts neither an amount nor "none"."""
+    return character is not None and character.isalpha() and character.lower() != "n"
 
 
 Field = CheckField | ChoiceField | ListField | TextField

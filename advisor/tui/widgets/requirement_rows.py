@@ -53,14 +53,12 @@ def _build_fields(need: FormNeed) -> Iterator[Field | str]:
     """Yield the fields of a need, which are named after it, and the words after them."""
     form = need.form
     match need.kind:
-        case Number(low, high, unit, whole):
+        case Number() as number:
             start = form.initial if need.default is None else need.default
             text = "" if start is None else str(start)
             placeholder = "" if text else form.placeholder or "none"
-            yield NumberField(
-                need.name, low, high, value=text, placeholder=placeholder, whole=whole
-            )
-            yield form.suffix or unit
+            yield NumberField(need.name, number, text, placeholder)
+            yield form.suffix or number.unit
         case Region():
             yield ListField(need.name, {"…": ""}, "")  # the Regions arrive with the prices
         case Scenarios():

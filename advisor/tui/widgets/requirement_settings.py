@@ -9,7 +9,7 @@ from advisor import decisions
 from advisor.actions.new_design import (
     DEFAULT_NAME,
     NewDesignAnswers,
-    parse_cidrs,
+    parse_allowlist,
     parse_name,
     parse_vpc,
 )
@@ -92,7 +92,7 @@ def _build_address_rows() -> Iterator[FormRow]:
     yield FormRow(
         "API allowlist",
         "The CIDRs that may reach a public API endpoint, separated by commas.",
-        TextField("api_allowlist", parse_cidrs, placeholder="office and CI CIDRs"),
+        TextField("api_allowlist", parse_allowlist, placeholder="office and CI CIDRs"),
     )
     yield FormRow(
         "VPC",

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from advisor import decisions, presets
 from advisor.catalog import bundled
 from advisor.decisions.company_notation import format_roles, format_tags, parse_roles, parse_tags
-from advisor.decisions.lookup.typed_values import parse_file_value
+from advisor.decisions.lookup.typed_values import parse_typed_value
 from advisor.decisions.questions.company import (
     ROLES,
     TAGS,
@@ -106,7 +106,7 @@ def test_invalid_text_gets_its_cause(parse, text, message):
     ],
 )
 def test_an_answer_can_have_the_form_of_the_design_file(question, text, value):
-    assert parse_file_value(question, text, DESIGN, bundled(), None) == value
+    assert parse_typed_value(question, text, DESIGN, bundled(), None) == value
 
 
 def test_a_role_is_labeled_with_its_account_and_name():

@@ -5,7 +5,7 @@ import pytest
 from advisor import api, decisions, presets
 from advisor.actions.recommend import fix_answers
 from advisor.decisions import Input
-from advisor.decisions.lookup.typed_values import format_answer, parse_file_value
+from advisor.decisions.lookup.typed_values import format_answer, parse_typed_value
 from advisor.decisions.offers import list_wizard_decisions
 from advisor.errors import AdvisorError
 from advisor.model.changes import apply_changes
@@ -35,7 +35,7 @@ def test_every_listed_option_gives_a_valid_design(context, preset):
         try:
             patch = decisions.build_offered_answer_patch(decision, value, design, pool)
             apply_changes(design, patch)
-            typed = parse_file_value(decision, format_answer(value), design, context.catalog, pool)
+            typed = parse_typed_value(decision, format_answer(value), design, context.catalog, pool)
             assert typed == ([value] if decision.input is Input.MANY else value)
         except AdvisorError as error:
             faults.append((decision.id, value, error.message))

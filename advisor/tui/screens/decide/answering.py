@@ -13,7 +13,6 @@ from advisor.errors import AdvisorError
 from advisor.tui.questions.answers import (
     describe_rejection,
     get_value_after_choice,
-    parse_typed_answer,
 )
 from advisor.tui.questions.question import QuestionKind, WizardQuestion
 from advisor.tui.threads.preview_thread import simulate_scenarios
@@ -128,7 +127,7 @@ class AnswerController:
         if text == question.text and not (question.assumed and text):
             return True
         try:
-            value = parse_typed_answer(question, text, self._work.design)
+            value = question.parse(text, self._work.design, self._work.session.catalog)
         except AdvisorError as problem:
             self._show_rejection(question, problem)
             return False

@@ -15,12 +15,13 @@ from textual.containers import VerticalScroll
 from textual.widgets import Input
 
 from advisor.catalog import Catalog
+from advisor.decisions.lookup.typed_values import split_list
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import NODE_POOL_KINDS, PoolKind
 from advisor.recommend.group_edits import get_group_question
-from advisor.tui.questions.answers import describe_rejection, parse_typed_answer
+from advisor.tui.questions.answers import describe_rejection
 from advisor.tui.questions.question import WizardQuestion, build_question
 from advisor.tui.rendering.theme import ERROR, MUTED
 from advisor.tui.screens.dialogs import CANCEL_BINDING, Dialog
@@ -80,7 +81,11 @@ class NodeGroupForm(Dialog[None]):
         if key == "pool-purchase":
             others = {c.label: c.label for c in question.choices if c.label != question.answer}
             return ListField(key, {question.answer: question.answer, **others}, question.answer)
-        parse = partial(parse_typed_answer, question, design=self._design)
+        parse: Callable[[str], Any]
+        if key == "pool-types":  # here, the group's CPU architecture follows the types
+            parse = split_list
+        else:
+            parse = partial(question.parse, design=self._design, catalog=self._catalog)
         if question.assumed:
             return TextField(key, parse, placeholder="not set")
         return TextField(key, parse, question.text, "" if question.text else "none")

@@ -16,7 +16,7 @@ from advisor.errors import AdvisorError
 from advisor.model.design import Design
 from advisor.model.vocabulary import SubnetRole
 from advisor.plan.layout import zones_in_use
-from advisor.tui.questions.answers import describe_rejection, parse_typed_answer
+from advisor.tui.questions.answers import describe_rejection
 from advisor.tui.questions.question import QuestionKind, WizardQuestion, build_question
 from advisor.tui.questions.subnet_needs import can_create_subnets, describe_subnet_needs
 from advisor.tui.rendering.theme import ERROR
@@ -96,7 +96,7 @@ async def prompt_for_answer(app: App[Any], work: OpenDesign, question: WizardQue
 
     async def apply(text: str) -> str:
         try:
-            value = parse_typed_answer(question, text, work.design)
+            value = question.parse(text, work.design, work.session.catalog)
             await work.answer(decision, value, question.pool)
         except AdvisorError as problem:
             raise AdvisorError(describe_rejection(problem)) from None

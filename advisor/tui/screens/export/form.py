@@ -20,7 +20,6 @@ from advisor.session import apply_changes
 from advisor.tui.questions.answers import (
     build_answer_changes,
     describe_rejection,
-    parse_typed_answer,
 )
 from advisor.tui.questions.question import WizardQuestion, build_question
 from advisor.tui.rendering.theme import ERROR, WARNING
@@ -230,7 +229,9 @@ class ExportForm(Vertical):
 
     def _answer(self, path: str, text: str) -> None:
         design, question = self._work.design, self._build_question(path)
-        changes = build_answer_changes(question, parse_typed_answer(question, text, design), design)
+        changes = build_answer_changes(
+            question, question.parse(text, design, self._work.session.catalog), design
+        )
         self._work.session.evaluate(apply_changes(design, changes))
         self._work.apply(changes, question.title)
         self._filled.add(path)

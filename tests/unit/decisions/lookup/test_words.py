@@ -17,7 +17,7 @@ from advisor.decisions.lookup.typed_values import (
     find_option,
     format_answer,
     normalize_value,
-    parse_file_value,
+    parse_typed_value,
 )
 from advisor.decisions.lookup.unmodeled_topics import find_unmodeled_topic
 from advisor.decisions.route import ROUTE
@@ -30,7 +30,7 @@ def parse(answer, design=KOPS):
     name, _, text = answer.partition("=")
     question = find_question(name, design)
     pool = design.nodes.pools[0].name if question.pool else None
-    return question.id, parse_file_value(question, text, design, bundled(), pool)
+    return question.id, parse_typed_value(question, text, design, bundled(), pool)
 
 
 def test_every_name_gives_its_question_on_some_platform():
@@ -96,7 +96,7 @@ def test_the_title_of_a_main_answer_names_a_question_behind_it(design):
         ("budget=$4,000/month", "budget", 4000),
         ("budget=400 USD", "budget", 400),
         ("budget=not set", "budget", None),
-        ("oidc-client=not set", "oidc-client", "not set"),
+        ("oidc-client=not set", "oidc-client", None),
     ],
 )
 def test_an_answer_in_the_wizards_words(answer, question, value):
@@ -105,7 +105,7 @@ def test_an_answer_in_the_wizards_words(answer, question, value):
 
 @pytest.mark.parametrize(
     "answer",
-    ["masters=-1", "availability=999", "memory=64GB", "budget=$2k", "pods=$5", "pods=1,20"],
+    ["masters=-1", "availability=999", "memory=64Gb", "budget=$2m", "pods=$5", "pods=1,20"],
 )
 def test_a_similar_value_is_rejected(answer):
     with pytest.raises(AdvisorError, match="is not a valid"):
