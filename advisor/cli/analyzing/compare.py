@@ -26,10 +26,11 @@ from advisor.errors import ExitCode
 from advisor.report.layout.details import append_details
 
 _FORMATS = ("text", "json", "markdown", "html")
+_MAX_NAMES = 20
 
 
 @click.command("compare", short_help="Compare designs, or a design with its version in git.")
-@click.argument("designs", nargs=-1, required=True, metavar="A B [C...]", type=DESIGN)
+@click.argument("designs", nargs=-1, metavar="A B [C...]", type=DESIGN)
 @click.option(
     "--base",
     metavar="REF",
@@ -78,6 +79,8 @@ def compare(
 
     If an input defines several clusters, all of them are compared. Use --cluster to select some.
     """
+    if not designs:
+        raise click.UsageError(_ask_for_designs() if base is None else "--base requires a path.")
     if fail_on and base is None:
         raise click.UsageError("--fail-on requires --base REF.")
     output_format = choose_format(output_format, output, _FORMATS)
@@ -99,6 +102,18 @@ def compare(
             result = api.compare(common.load_several(designs))
             _print_comparison(result, output_format, verbose=verbose)
     return ExitCode.OK
+
+
+def _ask_for_designs() -> str:
+    """Say that designs are missing, and name those that are saved."""
+    from advisor.store.designs import DesignStore
+    from advisor.text import join_first
+
+    lead = "Name two or more designs to compare."
+    if names := DesignStore().names():
+        listed = join_first(names, _MAX_NAMES)
+        return f"{lead} Saved designs: {listed}. For their prices, run: k8s-advisor designs list"
+    return f"{lead} None is saved yet. For the presets, run: k8s-advisor designs presets"
 
 
 def print_line_item_changes(pair: Sequence[str], output_format: str, common: CommonOptions) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from functools import cache
 from typing import TYPE_CHECKING
 
 import click
@@ -33,7 +34,10 @@ def designs() -> None:
 @designs.command("list", short_help="List saved designs.")
 @format_option
 def list_designs(output_format: str) -> None:
-    """List saved designs. An invalid file is listed with its error."""
+    """List saved designs with their price and the answers that tell them apart.
+
+    An invalid file is listed with its error.
+    """
     from advisor.store.designs import DesignStore
 
     entries = DesignStore().entries()
@@ -41,28 +45,18 @@ def list_designs(output_format: str) -> None:
         for entry in entries:
             write_json(_entry_data(entry))
         return
-    for line in detect_screen().format_records(
-        (),
-        [(entry.name, _format_time(entry.modified), _describe_entry(entry)) for entry in entries],
-    ):
-        click.echo(line)
-    if not entries:
+    if entries:
+        from advisor.report.saved_designs import format_saved_designs
+
+        # Broken settings then cost the list only its prices.
+        get_context = cache(CommonOptions().open_context)
+        lines = format_saved_designs(
+            entries, lambda design: get_context().evaluate(design), detect_screen()
+        )
+        click.echo("\n".join(lines))
+        print_status("To see what an estimate leaves out, run: k8s-advisor cost NAME")
+    else:
         print_status("No saved designs. To create one, run: k8s-advisor ask ha-kops --name NAME")
-
-
-def _describe_entry(entry: DesignListEntry) -> str:
-    """Summarize a saved design, or the error in its file, in one line."""
-    from advisor.model.text import printable
-
-    if entry.problem is not None:
-        return f"! {printable(entry.problem.message.splitlines()[0], 200)}"
-    design = entry.design
-    assert design is not None, "an entry without a problem has a design"
-    about = (
-        f"Kubernetes {design.kubernetes.version} with {design.provisioner.tool.value}, "
-        f"{design.placement.region}"
-    )
-    return f"{about}: {printable(design.title, 100)}" if design.title else about
 
 
 def _entry_data(entry: DesignListEntry) -> dict[str, str | None]:
