@@ -153,7 +153,9 @@ def build_wizard_options(folder: Path, design: str | None) -> WizardContext:
     """Build the wizard's startup options with no saved designs and a fixed date."""
     os.environ.update(TERM="xterm-256color", COLORTERM="truecolor")  # the themes follow these
     context = api.Context.create(at=TODAY, home=folder / "home")
-    return replace(prepare_wizard(context, design, InputOptions()), theme=DARK.name)
+    return replace(
+        prepare_wizard(context, design, InputOptions()), theme=DARK.name, bucket_suffix="5e1f07ab"
+    )
 
 
 async def capture_svg(picture: ScreenshotSpec, folder: Path) -> str:

@@ -10,7 +10,7 @@ from __future__ import annotations
 import os
 from collections.abc import Iterable, Mapping, Sequence
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 import click
 
@@ -51,6 +51,12 @@ COMMANDS: dict[str, str] = {
     "completion": "advisor.cli.completion:completion",
 }
 """The ``module:attribute`` location of each command. ``help.GROUPS`` orders them."""
+COMMAND_HINTS: Final = {
+    "list": "To list the saved designs, run: k8s-advisor designs list",
+    "help": "To list the commands, run: k8s-advisor --help",
+    "wizard": "To start the wizard, run k8s-advisor without arguments.",
+}
+"""Words that people try as commands. A design or a file with such a name still opens."""
 
 DEFAULT_COMMAND = "open"
 """Runs if the first argument is not a command, so ``k8s-advisor DESIGN`` opens DESIGN."""
@@ -150,6 +156,8 @@ class LazyGroup(click.Group):
                 f"compare {' '.join(args[:2])}",
                 ctx,
             )
+        if hint := COMMAND_HINTS.get(args[0]):
+            raise click.UsageError(f"No such command {args[0]!r}. {hint}", ctx)
         raise click.NoSuchCommand(args[0], possibilities=self.get_visible_commands(ctx), ctx=ctx)
 
 

@@ -16,7 +16,9 @@ from advisor.model.vocabulary import (
     NetworkAccess,
     NodeSubnets,
     PoolKind,
+    ServiceDns,
     SubnetRole,
+    Tls,
     Tool,
 )
 
@@ -121,3 +123,9 @@ def lacks_public_subnets(design: Design) -> bool:
 def may_face_internet(design: Design) -> bool:
     """Return whether the goals allow an internet-facing load balancer."""
     return design.goals.network_access not in (NetworkAccess.PRIVATE, NetworkAccess.ISOLATED)
+
+
+def goes_without_domain(design: Design) -> bool:
+    """Return whether the applications get plain HTTP on the load balancer's own name."""
+    lb = design.load_balancing
+    return has_load_balancer(design) and lb.tls == Tls.NONE and lb.dns == ServiceDns.NONE

@@ -19,7 +19,7 @@ from advisor.model.text import printable
 NOT_SET_WORDS: Final = ("", "null", "~", "-", "not set", "not stated")
 """What to type to leave an optional answer out."""
 _AMOUNT: Final = re.compile(r"(?P<number>.*[\d.]) ?(?P<suffix>[^\d.]*)")
-_THOUSANDS: Final = re.compile(r"\d{1,3}(,\d{3})+(\.\d+)?")
+_THOUSANDS: Final = re.compile(r"[1-9]\d{0,2}(,\d{3})+(\.\d+)?")
 _GIB_PER_SUFFIX: Final = {
     f"{prefix}{ending}": Decimal(base**power) / 2**30
     for base, prefixes in ((1024, ("Ki", "Mi", "Gi", "Ti")), (1000, ("k", "M", "G", "T")))

@@ -514,7 +514,7 @@ def _explain_assumed_answer(row: OptionRow) -> str:
 
 def _explain_no_recommendation(decision: Decision) -> str:
     if _is_requirement(decision) and decision.id != "name":
-        return "Only you know what you need here, so no option is recommended."
+        return "This depends on your requirements, so no option is recommended."
     if decision.id == "region":
         return "Choose by your users' location and by data residency rules."
     if decision.input in (Input.CHOICE, Input.MANY, Input.NUMBER):

@@ -20,6 +20,7 @@ from advisor.formats.writing import Export, ExportFile
 from advisor.model.text import printable
 from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Cell, Screen, Style, join_blocks
+from advisor.report.missing_values import format_missing_values
 from advisor.report.wording.fields import name_setting
 from advisor.store.files import format_path
 from advisor.store.output_folder import WrittenFolder
@@ -48,7 +49,9 @@ def format_file_export(exported: Export, verdict: str, view: ExportView) -> str:
     in_file = tuple(each for each in exported.placeholders if each.text in exported.text)
     blocks = [
         [screen.paint(line, Style.BOLD) for line in verdict.splitlines()],
-        format_placeholders(replace(exported, placeholders=in_file), view),
+        format_missing_values(
+            replace(exported, placeholders=in_file), screen, with_ids=view.has_design_fields
+        ),
         _format_fields(f"{subject} does not cover {count}:", merge_shared_steps(lost), view),
     ]
     note = ""
@@ -82,15 +85,6 @@ def describe_unwritten_files(files: Sequence[ExportFile], *, has_bundle: bool = 
     )
 
 
-def format_placeholders(exported: Export, view: ExportView) -> list[str]:
-    """List the values that must be filled in before the export is deployed."""
-    items = (
-        f"{view.name_field(value.field) if value.field else value.text}: {value.advice}"
-        for value in exported.placeholders
-    )
-    return format_list("Fill in before you deploy:", items, view.screen)
-
-
 def format_folder_export(
     exported: Export, folder: Path, written: WrittenFolder, screen: Screen
 ) -> list[str]:
@@ -102,8 +96,8 @@ def format_folder_export(
     if steps:
         sentences.append(f"{README} lists {format_count(len(steps), 'manual step')}.")
     if approximated:
-        fields = format_count(len(approximated), "approximated field")
-        sentences.append(f"{COVERAGE} explains {fields}.")
+        fields = format_count(len(approximated), "setting")
+        sentences.append(f"{COVERAGE} explains {fields} that the files do not match exactly.")
     contents = join_sentences(*sentences)
     return [
         screen.paint(f"Wrote {files} to {format_path(folder)}. Start with {README}.", Style.BOLD),

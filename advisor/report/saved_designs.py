@@ -39,20 +39,24 @@ def format_saved_designs(
         if entry.name in problems:
             price, about = "", f"! {printable(problems[entry.name].message.splitlines()[0], 200)}"
         else:
-            evaluation = evaluations[entry.name]
-            price = f"{format_total(evaluation.bill, format_whole_dollars)}/month"
+            bill = evaluations[entry.name].bill
+            price = (
+                f"{format_total(bill, format_whole_dollars)}/month" if bill.total else "not priced"
+            )
             about = descriptions[entry.name]
         rows.append((entry.name, f"{entry.modified.astimezone():%Y-%m-%d %H:%M}", price, about))
     return screen.format_records((), rows, right={2})
 
 
 def _describe_designs(evaluations: Mapping[str, Evaluation]) -> dict[str, str]:
-    """Describe each design by name, against the others of its tool."""
+    """Describe each design by name, against the others of its tool or else against all."""
     answers = {name: _list_answers(each) for name, each in evaluations.items()}
     tools = {name: each.design.provisioner.tool for name, each in evaluations.items()}
     descriptions = {}
     for name, own in answers.items():
         peers = [answers[other] for other in answers if tools[other] is tools[name]]
+        if len(peers) == 1:
+            peers = list(answers.values())
         basics = ", ".join((tools[name].value, *(own[title] for title in _ALWAYS if title in own)))
         rare = shorten_list(_list_rare_answers(own, peers), _MAX_ANSWERS)
         parts = (basics, *rare, evaluations[name].design.title)

@@ -69,6 +69,8 @@ class WizardContext:
     export_target: str | None = None
     export_output: str | None = None
     """Where the export goes when the wizard exits. None means stdout."""
+    bucket_suffix: str = field(default_factory=lambda: os.urandom(4).hex())
+    """Makes a suggested bucket name unique in all of S3."""
     region: str = "eu-central-1"
     """The Region that a new design starts with."""
     load_defaults: Callable[[], DefaultsByEnvironment] | None = None

@@ -144,8 +144,7 @@ class BaseApp(App[R]):
         self._is_holding = isinstance(key, events.Key) and self.must_hold_key(key)
         if self._is_holding:
             return
-        if not (isinstance(key, events.Key) and self.intercept_key(key)):
-            await super().on_event(key)
+        await super().on_event(key)
         self._follow_key(key)
 
     def _is_handling(self, key: events.Event) -> bool:
@@ -173,10 +172,6 @@ class BaseApp(App[R]):
         """Continue with the keys that were held."""
         if self._is_holding and self._typed:
             await self._dispatch_next_key()
-
-    def intercept_key(self, key: events.Key) -> bool:
-        """Handle ``key`` before any widget or binding sees it, or return False."""
-        return False
 
     def _post_key_marker(self, key: events.Event, rounds: int, frames: int) -> None:
         if self.screen_stack and not self._is_exiting:
@@ -209,7 +204,7 @@ class BaseApp(App[R]):
         if self._patience is not None:
             self._patience.stop()
         self._typed.popleft()
-        if self._typed:
+        if self._typed and self.screen_stack:
             await self._dispatch_next_key()
 
     # Exception handling. These are the only private Textual (8.x) methods that the wizard

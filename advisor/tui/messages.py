@@ -121,6 +121,8 @@ class StepLeft(Message):
     """The user moved past the last (1) or first (-1) question of a step."""
 
     direction: int
+    skips: bool = False
+    """Whether Enter did it, which leads past the screens that have nothing to ask."""
 
 
 @dataclass(eq=False, repr=False)

@@ -55,6 +55,8 @@ class SearchItem:
     run: Callable[[], object] | None = None
     detail: str = ""
     """Shown below the list while the result is highlighted."""
+    needed_text: str = ""
+    """What must be typed for the result to be listed, in capitals."""
 
 
 def put_actionable_first(items: Iterable[SearchItem]) -> list[SearchItem]:
@@ -70,7 +72,7 @@ def build_search_index(
     commands: Iterable[SystemCommand],
     selected_pool: str | None = None,
 ) -> SearchIndex[SearchItem]:
-    """Index every question and rule, including those that do not apply to the design."""
+    """Index every question and rule. A rule without a finding is found only by its ID."""
     questions = [
         _index_question(each, evaluation.design, catalog, selected_pool)
         for each in list_questions()
@@ -168,8 +170,9 @@ def _index_other_rules(
                 draw=partial(_draw_row, rule.title, note),
                 path=rule.decision,
                 detail=rule.why,
+                needed_text=rule.id.upper(),
             )
-            yield _index_rule(rule, item)
+            yield SearchEntry(item, rule.id)
 
 
 def _index_rule(rule: Rule, item: SearchItem) -> SearchEntry[SearchItem]:

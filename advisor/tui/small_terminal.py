@@ -52,10 +52,6 @@ class WizardScreen(Screen[T]):
         """Focus the main widget."""
         raise NotImplementedError
 
-    def intercept_key(self, key: events.Key) -> bool:
-        """Handle ``key`` before any widget or binding sees it, or return False."""
-        return False
-
     def can_handle_early(self, key: events.Key) -> bool:
         """Return whether ``key`` needs no prices, rules or designs. Other keys wait for them."""
         return False

@@ -39,7 +39,9 @@ async def time_export_tab(home: Path, design: str) -> float:
         start = time.process_time()
         await app.screen.run_action("view('export')")
         # Unlike sleeping, the pilot's pause takes CPU time.
-        while not any(page.is_complete for page in app.screen.query("#export")):
+        while not any(
+            page.reviewer.review.comparisons.tools for page in app.screen.query("#export")
+        ):
             assert app.crash is None, app.crash
             await asyncio.sleep(_POLL_SECONDS)
         return time.process_time() - start

@@ -102,7 +102,7 @@ def test_ctrl_c_saves_what_was_answered(
 @pytest.mark.slow
 def test_nonsense_is_refused_and_asked_again(run: Run, home: Path) -> None:
     done = run("ask", "dev", stdin="banana\n99\n\x1b[2J\nstaging\ns\n")
-    assert '"banana" is not a valid answer. Type a number from 1 to' in done.out
+    assert '"banana" is not a valid value.\n  Valid values: ' in done.out
     assert "\x1b" not in done.out
     assert DesignStore(home).load("my-dev").design.goals.environment is Environment.STAGING
 

@@ -172,7 +172,7 @@ def test_a_comparison_fits_the_terminal(
     done = run("compare", "-v", *designs)
     assert done.code == ExitCode.OK
     assert _widest(done.out) <= columns
-    assert "Design name" not in done.out
+    assert "Cluster name" not in done.out
     for answer in ("Total", "API downtime", "Dedicated etcd", "irreversible"):
         assert answer in done.out
 

@@ -10,11 +10,13 @@ from pathlib import Path
 import pytest
 import yaml
 
-from advisor import presets
+from advisor import api, presets
 from advisor.cli import COMMANDS
 from advisor.errors import ExitCode
+from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.derived_fields import remove_record
+from advisor.model.design import Design
 from advisor.store.designs import DesignStore
 from advisor.store.recovery import RecoveryStore
 from tests.cli.conftest import DESIGN, Run
@@ -86,7 +88,7 @@ def test_the_life_of_a_design(run: Run, home: Path) -> None:
     assert run("designs", "restore", "copy").code == ExitCode.OK
     listed = run("designs", "list").out.splitlines()
     assert [line.split()[0] for line in listed] == ["copy", "live"]
-    assert all("Kubernetes 1.36 with kops, eu-central-1" in line for line in listed)
+    assert all("/month  kops, eu-central-1" in line for line in listed)
 
 
 def test_a_broken_design_is_listed_with_its_problem(run: Run, home: Path) -> None:
@@ -293,3 +295,54 @@ def test_a_design_with_a_merge_conflict_stops_the_command(run, command):
     done = run(*command.split(), "shop.yaml")
     assert (done.code, Path("shop.yaml").read_text(), Path("out").exists()) == (2, text, False)
     assert "shop.yaml, line 2: found a merge conflict marker" in done.err
+
+
+def test_the_list_has_the_price_and_what_tells_the_designs_apart(run, home):
+    store, base = DesignStore(home), paths.replace(presets.load("eks-standard"), {"title": ""})
+    store.save("one", base)
+    store.save("lean", paths.replace(base, {"network.nat.mode": "single"}))
+    store.save("own", presets.load("ha-kops"))
+
+    def list_lines():
+        return {line.split()[0]: line for line in run("designs", "list").out.splitlines()}
+
+    lines = list_lines()
+    assert f" ${api.cost(api.load(base)).evaluation.bill.total:,.0f}/month " in lines["one"]
+    assert lines["one"].endswith("6 x m6i.2xlarge; Egress: One NAT gateway per AZ")
+    assert lines["lean"].endswith("; Egress: Single NAT gateway")
+    assert " kops, eu-central-1, " in lines["own"]
+    assert "; Platform: Self-managed; Control plane: 3 nodes" in lines["own"]
+    store.save("two", base)
+    assert "Egress" not in list_lines()["one"], "most designs share that answer"
+
+
+def test_a_design_without_prices_has_no_total(run, home):
+    DesignStore(home).save(
+        "far", Design(name="far", placement={"region": "xx-east-9", "zones": ["xx-east-9a"]})
+    )
+    done = run("designs", "list")
+    assert (done.code, "$" in done.out) == (0, False)
+    assert "not priced" in done.out
+    assert "xx-east-9" in done.out
+
+
+def test_compare_without_arguments_names_the_saved_designs(run, home):
+    assert "designs presets" in run("compare").err
+    DesignStore(home).save("shop", presets.load("dev"))
+    done = run("compare")
+    assert (done.code, "Saved designs: shop." in done.err) == (2, True)
+
+
+@pytest.mark.parametrize(
+    ("word", "hint"),
+    [
+        ("list", "designs list"),
+        ("help", "run: k8s-advisor --help"),
+        ("wizard", "without arguments"),
+    ],
+)
+def test_a_word_that_is_no_command_names_the_right_one_unless_it_is_a_design(run, home, word, hint):
+    assert hint in run(word).err
+    assert hint in run(word, "designs").err
+    DesignStore(home).save(word, presets.load("dev"))
+    assert "must be a terminal" in run(word).err

@@ -43,7 +43,7 @@ def test_a_folder_gets_every_file_and_the_commands_in_order(run: Run, tmp_path: 
     )
     readme = (tmp_path / "out" / "README.md").read_text()
     assert read_blocks(readme)[0] == "./apply.sh --create"
-    assert done.err.endswith("out/apply.sh --create\n")
+    assert done.err.endswith(f"k8s-advisor {tmp_path}/out/\n")
     headings = [line for line in readme.splitlines() if line.startswith("## ")]
     assert (headings[0], headings[-1]) == ("## Fill in before you start", "## Tear down")
     for file in export.files:
@@ -90,9 +90,9 @@ def test_kops_on_stdout_is_one_manifest_and_stderr_names_the_rest(run: Run) -> N
     done = run("--export", "kops", "ha-kops")
     kinds = [each["kind"] for each in yaml.safe_load_all(done.out)]
     assert (kinds[0], set(kinds[1:])) == ("Cluster", {"InstanceGroup"})
-    for name in ("addons/install.sh", "prepare.sh", "-o DIR", "provisioner.state_store"):
+    for name in ("addons/install.sh", "prepare.sh", "-o DIR", "State store bucket"):
         assert name in done.err
-    assert "load_balancing.domain:" not in done.err  # only the add-ons use it
+    assert "Application domain" not in done.err  # only the add-ons use it
 
 
 @pytest.mark.long

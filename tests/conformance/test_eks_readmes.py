@@ -120,4 +120,4 @@ def test_preflight_stops_before_a_private_cluster_that_would_admit_no_one(tmp_pa
         "preflight.sh"
     )
     assert run.code == 1
-    assert "network.peer_cidrs: Set the CIDR" in run.output
+    assert "Connected network CIDRs: Set the CIDR" in run.output

@@ -254,7 +254,7 @@ def test_placeholders_stop_the_scripts_until_they_are_replaced(tmp_path: Path) -
         assert run.code == 1
         version_checks = VERSION_CHECKS if script == "preflight.sh" else []
         assert run.calls == version_checks
-        assert all(f"{each.field}:" in run.output for each in placeholders)
+        assert all(f"{each.title}:" in run.output for each in placeholders)
     for file in (each for each in folder.path.rglob("*") if each.is_file()):
         text = file.read_text()
         for number, each in enumerate(placeholders):

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 import pytest
 
 from advisor import api
+from advisor.actions.export.form_values import DOMAIN, WITHOUT_DOMAIN
 from advisor.addons.resolution import resolve
 from advisor.addons.target import infer_target
 from advisor.catalog import bundled
@@ -98,6 +99,22 @@ def test_the_compiled_controller_is_the_one_that_exports_install() -> None:
     design = answer_preset("eks-standard")
     addon = resolve(design, bundled(), infer_target(design)).get(CONTROLLER)
     assert addon.chart.version == read_controller_version()
+
+
+@pytest.mark.parametrize("case", DEFAULTS)
+def test_without_a_domain_any_host_gets_the_application_over_http(
+    case: str, tmp_path: Path
+) -> None:
+    design = paths.replace(propose(case), {DOMAIN: None, **WITHOUT_DOMAIN})
+    with run_controller_cluster(tmp_path, design) as cluster:
+        cluster.install()
+        for name in ("shop", "store-httproute-any-host"):
+            cluster.apply_as(EDITOR, APPLICATIONS / f"{name}.yaml")
+        cluster.wait_for_targets(STORE, DATABASE)
+        pods = cluster.find_targets(STORE, "ip")
+        listeners = cluster.describe_load_balancers()[GATEWAY].listeners
+    assert pods.registered
+    assert listeners == {80: Listener("HTTP", tls_policy=None, redirect=None, targets={"": pods})}
 
 
 def test_only_the_ingress_is_internet_facing(deployed: Deployed) -> None:

@@ -51,12 +51,12 @@ async def test_enter_throughout_ends_in_files_that_the_tool_accepts(
             (tmp_path / "services.yaml").write_text(manifests, encoding="utf-8")
             await user.press("enter tab")
             await user.type("services.yaml")
-        while "─ Export ─" not in (screen := screen_text(app)):
+        while "Irreversible answers" not in (screen := screen_text(app)):
             screens.append(screen)
             assert len(screens) < MAX_SCREENS, screen
             await user.press("enter", without="Searching")
         await user.wait_for_export()
-        for _ in range(MAX_DIALOGS):  # writing the files, quitting, and the offer to save
+        for _ in range(MAX_DIALOGS):  # the form, quitting, and the offer to save
             if app.return_value is None:
                 await pilot.press("enter")
                 await wait_until_idle(pilot)
@@ -64,7 +64,7 @@ async def test_enter_throughout_ends_in_files_that_the_tool_accepts(
     design = app.work.design
     assert (app.return_value.exit_code, design.provisioner.tool) == (0, target)
     assert len(design.workload.shapes) == deployments
-    asks_for_etcd = any("─ Control plane node count" in screen for screen in screens)
+    asks_for_etcd = any("How many control plane" in screen for screen in screens)
     assert asks_for_etcd == (target == "kops")
     verdict = JUDGES[target]({"design": export(target, design, catalog)}, tmp_path)["design"]
     assert verdict.accepted, verdict

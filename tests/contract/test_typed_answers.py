@@ -39,7 +39,7 @@ AMOUNTS = {
     },
     "cpu-requests": {
         "2500m": 2.5, "16": 16, ".5": 0.5, "8 vCPUs": 8, "2500M": REJECTED, "4Gi": REJECTED,
-        "2,5": REJECTED,
+        "2,5": REJECTED, "0,500": REJECTED,
     },
     "memory-requests": {
         "64Gi": 64, "64 GiB": 64, "512Mi": 0.5, "1Ti": 1024, "1,024": 1024, "64m": REJECTED,
@@ -199,7 +199,7 @@ def test_lists_and_empty_answers(question, text, value):
         ("peak-factor", "1,5", "Type a number from 1 to 100, such as 1.5."),
         ("pods", "", "Type a whole number from 0 to 1,000,000, such as 2."),
         ("budget", "cheap", "such as 800, $1,500 or 2k."),
-        ("api-ranges", "office", "Type an IP address or a CIDR, such as 10.0.0.0/16."),
+        ("api-ranges", "office", "Type an IP address or a CIDR, such as 203.0.113.0/24."),
         ("api-ranges", "1.2.3.4/8", "Type 1.2.3.4 for that address, or 1.0.0.0/8 for its network."),
     ],
 )

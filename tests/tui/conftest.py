@@ -133,6 +133,7 @@ def opening(
             load=lambda reference: open_design(reference, store),
             recoveries=RecoveryStore(store.root),
             source=source,
+            bucket_suffix="5e1f07ab",
         )
         return replace(base, **fields)  # type: ignore[arg-type]
 

@@ -1,6 +1,7 @@
 """The rows and marks of the list of answers, without an app."""
 
 import pytest
+from textual.content import Content
 
 from advisor import decisions, presets
 from advisor.actions.problem_order import ProblemKind
@@ -10,7 +11,7 @@ from advisor.decisions.wording.prompts import get_prompt
 from advisor.model import paths
 from advisor.recommend.main_answers import list_main_answers
 from advisor.session import Session
-from advisor.tui.decision.frame import render_answer_status, render_question_title
+from advisor.tui.decision.frame import render_lower_border, render_question_title
 from advisor.tui.questions.answer_rows import (
     AnswerMark,
     AnswerRow,
@@ -138,8 +139,8 @@ def test_a_row_shows_its_most_urgent_mark(other, expected):
 def test_an_existing_vpc_lacks_its_cidr_and_subnets(judge):
     design = paths.replace(KOPS, {"network.vpc_id": "vpc-0123456789abcdef0"})
     session = Session(design, judge)
-    assert list_open_questions(session) == ["vpc-range", "subnets"]
-    assert list_open_questions(Session(KOPS, judge)) == []
+    assert list_open_questions(session) == ["api-ranges", "vpc-range", "subnets"]
+    assert list_open_questions(Session(KOPS, judge)) == ["api-ranges"]
     rows = list_rows(Step.NETWORK, "vpc", design=design, session=session)
     assert read_marks(rows) == {"Subnets": AnswerMark.MISSING}
 
@@ -197,18 +198,19 @@ def test_the_border_says_where_an_answer_comes_from(judge):
     session, nat = Session(KOPS, judge), decisions.find_decision_by_id("nat")
     question = build_question(nat, KOPS, bundled(), None, None)
     assert render_question_title(question, "", 70).plain == question.prompt
-    assert render_answer_status(question, 70).plain == "NAT gateways"
+    keys = [Content("y Take"), Content("z Fail")]
+    assert render_lower_border(question, keys, 70).plain == "y Take  z Fail"
     session.answer(nat, "single")
     answered = add_answer_status(question, session)
-    assert render_answer_status(answered, 26).plain == "NAT gateways · your answer"
-    assert render_answer_status(answered, 25).plain == "your answer"
+    assert render_lower_border(answered, keys, 20).plain == "your answer · y Take"
+    assert render_lower_border(answered, keys, 19).plain == "your answer"
 
 
 def test_the_border_says_that_a_typed_answer_is_only_assumed(judge):
     design = paths.replace(KOPS, {"origin": {"tool": "kops", "assumed": {"workload.pods": 100}}})
     question = build_question(decisions.find_decision_by_id("pods"), design, bundled(), None, None)
-    status = render_answer_status(add_answer_status(question, Session(design, judge)), 70)
-    assert status.plain == "Size in pods · assumed until you answer"
+    status = render_lower_border(add_answer_status(question, Session(design, judge)), [], 70)
+    assert status.plain == "assumed until you answer"
 
 
 def test_node_groups_are_checked_for_a_departure_once_they_are_changed(judge):

@@ -19,7 +19,7 @@ from advisor.tui.threads import previews
 from advisor.tui.threads.preview_thread import PreviewThread, ThreadSession
 from tests.tui.test_export_page import load_named
 from tests.tui.test_new_design import User
-from tools.wizard_screen import screen_text, wait_for_screen
+from tools.wizard_screen import wait_for_screen
 
 NAT = get_question("nat")
 PARTIAL, COMPLETE = Previews(), Previews(is_complete=True)
@@ -154,17 +154,17 @@ async def test_export_shows_no_comparison_of_an_earlier_design(wizard, compariso
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=(120, 50)) as pilot:
         user = User(pilot)
-        await user.press("4", then="→ Write")
+        await user.press("4", then="Cluster name")
         first = await wait_for_search(comparisons, 1)
         first.put(recommend("eksctl"))
-        user.export._search.join()  # its result is queued, and the page has not seen it
+        user.export.reviewer._search.join()  # its result is queued, and the page has not seen it
         app.work.apply({"name": "renamed"}, "Name")
         user.export.show()
         second = await wait_for_search(comparisons, 2)
         assert "★ eksctl" not in await wait_for_screen(pilot)
         second.put(recommend("eksctl"))
         await user.wait_for("★ eksctl")
-        await user.move_to("file:renamed.yaml")
+        await user.move_to("files", "file:renamed.yaml")
 
 
 @pytest.mark.long
@@ -172,11 +172,9 @@ async def test_export_compares_again_after_a_return_and_reports_a_failure(wizard
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=(120, 50)) as pilot:
         user = User(pilot)
-        await user.press("4", then="→ Write")
+        await user.press("4", then="Cluster name")
         await wait_for_search(comparisons, 1)
-        await user.press("3", without="→ Write")
-        await user.press("4", then="→ Write")
+        await user.press("3", without="Cluster name")
+        await user.press("4", then="Cluster name")
         (await wait_for_search(comparisons, 2)).put(AdvisorError("No price."))
-        await user.wait_for("▲ not compared")
-        await user.move_to("tool")
-        assert "No price." in screen_text(app)
+        await user.wait_for("No price.")

@@ -138,17 +138,15 @@ def test_the_cheapest_ingress_has_its_whole_drawback_in_a_small_terminal(ask, pr
     assert "+ usage ▲ A load balancer per Service" in read_row(lines, asked, "None")
 
 
-def test_the_details_name_the_dependent_changes(ask):
-    text = "\n".join(
-        line.text.plain for line in lay_out(ask("ha-kops", "control-plane-count"), USUAL)
-    )
-    assert "Also changes  etcd member count: 3 members → 1 member" in text
+def test_the_help_names_the_dependent_changes(ask):
+    text = render_question_help(*ask("ha-kops", "control-plane-count")).plain
+    assert "etcd member count: 3 members → 1 member" in text
 
 
 def test_an_option_with_unpriced_charges_shows_no_saving(ask):
     asked = ask("eks-standard", "nat")
     row = read_row(lay_out(asked, (164, 23)), asked, "Existing egress route")
-    assert re.search(r"\$[\d,]+\+ \+ usage", row)
+    assert re.search(r"route \+ usage", row)
     assert "-$" not in row
 
 
@@ -157,7 +155,7 @@ def test_a_long_list_scrolls_and_shows_the_price_in_each_region(ask):
     question, previews = asked = ask("dev", "region")
     assert len(previews.rows) == len(question.choices)
     lines = lay_out(asked, SMALL, cursor=len(question.choices) - 1)
-    assert re.match(r"▸ ○ us-west-2 \(Oregon\) \$\d+ -\$\d+", read_row(lines, asked, "us-west-2"))
+    assert re.match(r"▸ ○ us-west-2 \(Oregon\) -\$\d+", read_row(lines, asked, "us-west-2"))
     assert re.fullmatch(r" +↑ \d+ more", lines[-1].text.plain)
     assert not any("…" in line.text.plain for line in lines)
 
@@ -217,7 +215,7 @@ def test_a_platform_option_says_who_sets_it_up(ask, size):
     asked = ask("ha-kops", "logging")
     lines = lay_out(asked, size, cursor=1)
     assert "by export" in read_row(lines, asked, "CloudWatch")
-    assert re.search(r"manual step \$[\d,]+\+ unknown", read_row(lines, asked, "Loki"))
+    assert re.search(r"manual step unknown", read_row(lines, asked, "Loki"))
     if size == USUAL:  # a small terminal has no line left for details
         assert any("Manual step: " in line.text.plain for line in lines)
     assert "Manual step: " in render_question_help(*asked).plain
@@ -269,7 +267,7 @@ def test_no_number_of_a_question_is_cut(ask, decision_id, width, height, cursor)
     assert list_numbers((width, height)) <= list_numbers((400, 60)) | background
 
 
-def test_details_have_what_the_table_lacks_and_then_the_other_changes(ask):
+def test_details_have_what_the_table_lacks(ask):
     question, previews = ask("ha-kops", "control-plane")
     position = next(i for i, choice in enumerate(question.choices) if not choice.chosen)
     choice, row = question.choices[position], previews.rows[position]
@@ -281,8 +279,6 @@ def test_details_have_what_the_table_lacks_and_then_the_other_changes(ask):
     for phrase, sentence in choice.written.sentences.items():
         assert sentence in read("", 8)
         assert sentence not in read(phrase, 8)
-    assert "Also changes" in read("", 4)
-    assert "Also changes" not in read("", 3)
 
 
 def test_a_row_that_adds_workers_has_both_prices(ask):

@@ -45,7 +45,7 @@ def current(app: AdvisorApp) -> str:
 async def at(pilot: Pilot[WizardResult], app: AdvisorApp, step: Step, key: str) -> None:
     """Open one question."""
     shown(app).go_to(step, key)
-    shown(app).query_one(QuestionPane).choose_question()  # as Find does
+    shown(app).query_one(QuestionPane).take_focus()  # as Find does
     await wait_for_screen(pilot)
 
 
@@ -130,7 +130,7 @@ async def test_enter_alone_goes_on_from_lists_pools_numbers_and_texts(wizard: Wi
             await at(pilot, app, step, key)
             await pilot.press(*keys)
             await wait_for_screen(pilot)
-            assert current(app) != key
+            assert (screen.look.view, current(app)) != ("decide", key)
         assert screen.work.is_saved
 
 
@@ -173,7 +173,7 @@ async def test_a_wrong_number_keeps_the_design_and_says_why(wizard: Wizard) -> N
         before = shown(app).work.design
         await pilot.press("2", "x", "enter")
         text = screen_text(app)
-        assert '"2x" is not a valid answer. Type a number' in text
+        assert '"2x" is not a valid answer. Type a whole number' in text
         assert shown(app).work.design == before
         assert current(app) == "pods", "it waits for a better answer"
         await pilot.press("escape")
@@ -294,6 +294,7 @@ async def test_node_pools_are_copied_asked_apart_and_removed(wizard: Wizard) -> 
         await wait_until_idle(pilot)
         first, second = shown(app).work.design.nodes.pools
         assert (first.min, second.min) == (8, 4)
+        await pilot.press("1")
         await shown(app).run_action("pool")
         assert shown(app).look.sight.pool == "workers"
         await at(pilot, app, Step.NODES, "pools")
@@ -309,9 +310,7 @@ async def test_the_mouse_opens_a_question_and_picks_an_option(wizard: Wizard) ->
         lines = (await wait_until_idle(pilot)).splitlines()
         y = next(i for i, line in enumerate(lines) if "○ Not required" in line)
         await pilot.click(offset=(lines[y].index("Not required"), y))
-        assert "▸ ○ Not required" in (await wait_until_idle(pilot)).splitlines()[y]
-        assert shown(app).work.is_saved, "the first click only previews"
-        await pilot.click(offset=(lines[y].index("Not required"), y))
+        assert "▸ ● Not required" in (await wait_until_idle(pilot)).splitlines()[y]
         assert not shown(app).work.design.goals.survive_zone_loss
         for title, question in (("  VPC ", "vpc-range"), ("IP family", "ip-family")):
             lines = (await wait_until_idle(pilot)).splitlines()
@@ -362,7 +361,7 @@ async def test_enter_leads_from_the_last_question_to_export(wizard: Wizard) -> N
         await at(pilot, app, Step.PLATFORM, "gitops")
         shown(app).query_one(QuestionPane).action_edge(1)
         await pilot.press("enter")
-        await wait_for_screen(pilot, lambda text: "Before you deploy" in text)
+        await wait_for_screen(pilot, lambda text: "Irreversible answers" in text)
         assert shown(app).look.view == "export"
         await pilot.press("escape")
         assert shown(app).look.view == "decide"
@@ -413,9 +412,9 @@ async def test_q_in_a_text_answer_says_how_to_quit(wizard) -> None:
         app.screen.open_question("name")
         await wait_until_idle(pilot)
         await pilot.press("q")
-        assert "press Esc and then q" in await wait_until_idle(pilot)
+        assert "^q Quit" in await wait_until_idle(pilot)
         await pilot.press("escape")
-        assert "Space Edit" in await wait_until_idle(pilot)
+        assert " q Quit" in await wait_until_idle(pilot)
         assert app.work.is_saved
 
 

@@ -178,7 +178,7 @@ async def test_early_keys_answer_at_once_or_wait_in_their_order(early):
         await user.press("enter enter o h i o enter enter enter 4", then="Loading prices")
         assert app.focused.name == "region", "a search of the Regions waits for them"
         may_load.set()
-        await user.wait_for("Before you deploy")
+        await user.wait_for("Irreversible answers")
         design = app.work.design
     assert (design.goals.environment, design.workload.pods) == ("development", 20)
     assert design.placement.region == "us-east-2"
@@ -228,7 +228,8 @@ async def test_an_early_click_opens_its_design_once(early, store, before, clicks
     store.save("shop", presets.text("dev"))
     app, may_load = early()
     handled = []
-    app.intercept_key = lambda key: handled.append(key.key)
+    must_hold = app.must_hold_key
+    app.must_hold_key = lambda key: must_hold(key) or bool(handled.append(key.key))
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
         await user.press(before, then="shop")
@@ -286,7 +287,7 @@ async def test_keys_work_in_a_design_that_opens_while_a_move_waits(early, opened
         if opened_by == "click":
             await click_text(pilot, "★ Recommended")
         await user.wait_for("●  Design")
-        await user.press("4", then="Before you deploy")
+        await user.press("4", then="Irreversible answers")
 
 
 @pytest.mark.long
@@ -370,7 +371,7 @@ async def test_leaving_the_questions_keeps_their_answers(app):
         user = User(pilot)
         await user.press("enter 6 0", then="Esc Presets")
         assert not app.screen.query("#field-name"), "the settings are mounted on demand"
-        await user.press("m s h o p", then="Esc Back")
+        await user.press("up m s h o p", then="Esc Back")
         await user.press("escape", then="Esc Presets", without="Name")
         await user.press("escape", then="Start from a preset")
         await pilot.resize_terminal(120, 40)

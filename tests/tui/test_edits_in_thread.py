@@ -212,7 +212,7 @@ async def test_saving_and_writing_confirm_the_nodes_once(wizard, monkeypatch, tm
 
     monkeypatch.setattr(Session, "prepare_confirmation", add_node)
     monkeypatch.chdir(tmp_path)
-    app = wizard(source=load_named("eks-standard"))
+    app = wizard(source=load_named("eks-standard", {"platform.backup_bucket": "shop"}))
     app.notify = lambda text, **_: notes.append(text)
     async with app.run_test(size=SIZE) as pilot:
         user = User(pilot)

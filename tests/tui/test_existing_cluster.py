@@ -97,12 +97,12 @@ async def test_four_keys_write_the_fix_of_the_worst_problem(prepare):
         assert Path("shop.yaml").read_text() == original
         await pilot.press("a")
         text = await wait_for_screen(
-            pilot, lambda text: "shop  written" in text and "open problems" in text
+            pilot, lambda text: "shop  written" in text and "Problems (" in text
         )
         assert app.work.is_saved, "the files hold everything, so quitting asks nothing"
         assert "STO-009" not in {finding.rule for finding in app.work.evaluation.findings.fired}
         in_tab = re.search(r"Problems ▲(\d+)", text)[1]
-        assert re.search(rf"{in_tab} open problems +▲{in_tab}", text)
+        assert f"Problems ({in_tab})" in text
         assert app.work.design.nodes.pools[0].name != "web", "eksctl replaces the group"
         app.work.apply({"nodes.pools[0].max": 9}, "More nodes")
         diff = app.work.original.preview_write_back(app.work.design).diff
@@ -195,6 +195,7 @@ async def test_an_edit_behind_the_dialog_asks_again_and_the_commands_stay(prepar
         Path("shop.yaml").write_text(ONE_AZ.replace("maxSize: 6", "maxSize: 11"))
         await wait_for_screen(pilot, lambda _: app.screen.shown.design.nodes.pools[0].max == 11)
         assert app.screen.shown.design.nodes.pools[0].max == 11
+        await pilot.press("m")
         assert "1. Resize node group" in await wait_for_screen(
             pilot, lambda text: "Written:" not in text
         )

@@ -13,30 +13,30 @@ from advisor.model import paths
 from advisor.model.derived_fields import update_origin
 from advisor.tui import WizardContext, WizardResult
 from advisor.tui.screens.export.rows import iter_note_rows
-from advisor.tui.screens.files.export_writing import _list_cases
+from advisor.tui.screens.files.export_writing import _list_folder_steps
 from tests.support.exported_folders import answer_preset
 from tests.support.folder_previews import preview_export_directory
 from tests.tui.test_export_page import WIDE, open_export
 from tests.unit.actions.test_export_notice import APPLY, NAT, Export, ExportChanges, build_update
 
-NEW, RUNNING = "a new cluster", "a running cluster"
-UNFILLED, FILLED = presets.load("eks-standard"), answer_preset("eks-standard")
+NEW, RUNNING = "For a new cluster:", "For a running cluster:"
+FILLED = answer_preset("eks-standard")
 
 
 @pytest.mark.parametrize(
-    ("before", "design", "changes", "cases"),
+    ("design", "is_uncreated", "cases"),
     [
-        pytest.param(UNFILLED, FILLED, (NAT,), [NEW, RUNNING], id="had placeholders"),
-        pytest.param(FILLED, FILLED, (NAT,), [RUNNING, NEW], id="could be deployed"),
-        pytest.param(UNFILLED, update_origin(FILLED, exists=True), (NAT,), [RUNNING], id="exists"),
-        pytest.param(FILLED, FILLED, (), [], id="no change"),
+        pytest.param(FILLED, False, [RUNNING, NEW, "create"], id="may exist"),
+        pytest.param(update_origin(FILLED, exists=True), False, [RUNNING], id="exists"),
+        pytest.param(FILLED, True, ["create"], id="not created"),
     ],
 )
-def test_the_likelier_steps_come_first(before, design, changes, cases):
-    exported = Export("eksctl", "", (), change_steps=APPLY)
-    update = build_update(before=before, export=exported, changes=ExportChanges(changes))
-    found = _list_cases(update, Path(), ("create",), design, bundled())
-    assert [name for name, _ in found] == cases
+def test_a_change_has_steps_for_each_case_that_is_possible(design, is_uncreated, cases):
+    update = build_update(before=FILLED, changes=ExportChanges((NAT,)))
+    exported = Export("eksctl", "", (), change_steps=APPLY, design=design)
+    update = update._replace(export=exported, is_uncreated=is_uncreated)
+    steps = _list_folder_steps(update, Path(), ("create",))
+    assert [line for line in steps if line in (RUNNING, NEW, "create")] == cases
 
 
 @pytest.mark.slow
@@ -59,7 +59,7 @@ def test_the_page_counts_the_manual_steps_of_the_readme():
     assert exported.partly_manual
     section = list_files_with_readme(exported)[-1].text.split("## Manual steps")[1].split("##")[0]
     count = section.count("\n- ")
-    assert next(iter_note_rows(exported)).label.plain == f"☐ {count} manual steps"
+    assert [row.id for row in iter_note_rows(exported)][2:].index("") == count
 
 
 @pytest.mark.long
@@ -70,20 +70,18 @@ async def test_filling_in_after_a_write_leads_to_creating_the_cluster(
     app = wizard("eks-standard")
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
-        await user.wait_for("Fill in 4 placeholders")
-        await user.press("w", then="Files written")
-        await user.wait_for("Fill in 4 placeholders")
+        await user.press("w", then="Still missing")
         app.work.replace(answer_preset("eks-standard"), "Fill in")
         await user.press("w", then="Write this change")
-        text = await user.press("enter", then="Next steps for a running cluster")
-        assert text.index("Next steps for a new cluster") < text.index("Next steps for a running")
-        assert "Create the cluster" in text
-        assert "placeholder" not in text
+        text = await user.press("enter", then="--create")
+        assert RUNNING in text
+        assert "missing" not in text
 
 
 @pytest.mark.long
 async def test_after_a_folder_only_a_pipe_gets_the_main_file(wizard, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(WizardContext, "exports_to_terminal", True)
     app = wizard("dev", export_target="kops")
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
@@ -92,7 +90,7 @@ async def test_after_a_folder_only_a_pipe_gets_the_main_file(wizard, tmp_path, m
     for is_terminal in (False, True):
         monkeypatch.setattr(WizardContext, "exports_to_terminal", is_terminal)
         assert (app.run_to_end().design is None) == is_terminal
-    assert capsys.readouterr().err.endswith("-kops/apply.sh --create\n")
+    assert capsys.readouterr().err.endswith("k8s-advisor dev-kops/\n")
     app.work.session.replace(paths.replace(app.work.design, {"title": "Shop"}), "Title")
     assert app.run_to_end().design is None
     assert "lacks the edits" in capsys.readouterr().err

@@ -52,10 +52,6 @@ async def open_export(pilot):
     return user
 
 
-def find_line(screen, text):
-    return next(at for at, line in enumerate(screen.splitlines()) if text in line)
-
-
 def load_named(preset, changes=None):
     design = paths.replace(presets.load(preset), {"name": "shop", **(changes or {})})
     return LoadedDesign(InputKind.PRESET, design, None)
@@ -66,30 +62,23 @@ async def test_the_page_names_add_ons_and_changes_them(start):
     app = start(build_kops("lab", 1))
     async with app.run_test(size=(120, 50)) as pilot:
         user = await open_export(pilot)
-        screen = await user.wait_for("Fill in 6 placeholders")
-        assert sum(bool(row.id) for row in user.export.rows) <= 12
-        assert re.search(r"\+ \d+ irreversible answers", screen)
-        assert "Architecture" in screen
-        assert user.export._review.addon_effects is None, "a closed section is not priced"
+        await user.wait_for("3 values missing")
+        assert user.export.reviewer.review.addon_effects is None, "a closed list is not priced"
 
-        await user.move_to("files")
-        await user.press("enter", then="README.md")
-        screen = await user.press("enter", then="+ Preview", without="README.md")
-        await pilot.click(offset=(8, find_line(screen, "+ Add-ons")))
-        await user.wait_for("Fluent Bit")
+        await user.click("Add-ons", then="Fluent Bit")
         screen = await user.wait_for_export()
         assert re.search(r"\[x\] Fluent Bit +logs +\$\d+ ", screen)
         assert re.search(r"\[x\] Velero +backups +usage", screen)
-        assert "Cilium" in screen
 
-        await user.move_to("addon-service-dns")
+        await user.move_to("addons", "addon-service-dns")
         await user.press("space", then="The chosen tool cannot install this")
         assert app.work.is_saved, "kops needs a hosted zone for it, and a tick keeps the tool"
 
-        await user.move_to("addon-gitops")
-        assert "Fill in 5 placeholders" in await user.press("space", then="[ ] Argo CD")
+        await user.move_to("addons", "addon-gitops")
+        await user.press("space", then="[ ] Argo CD")
+        await user.press("escape", then="2 values missing")
         assert app.work.design.platform.gitops == "team"
-        assert "platform.git_url" not in [field.key for field in user.export.form.fields]
+        assert "platform.git_url" not in user.export.form.rows
 
 
 @pytest.mark.long
@@ -111,13 +100,13 @@ async def test_a_tool_that_cannot_build_the_design_says_what_would_change(wizard
     app = wizard("eks-auto")
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
-        await user.move_to("tool-kops")
+        await user.move_to("tool", "tool-kops")
         screen = await user.wait_for("To use kops, the control plane would have to be self-")
         assert re.search(r"○ kops +self-managed only", screen)
         assert not re.search(r"Cluster API +self-managed only", screen), "it lacks only Auto Mode"
-        await user.press("enter", then="● kops")
+        await user.press("enter", then="State store bucket")
         assert not app.work.design.control_plane.managed
-        await user.press("u", without="● kops")
+        await user.press("u", without="State store bucket")
         assert app.work.design == presets.load("eks-auto")
 
 
@@ -130,19 +119,14 @@ async def test_the_form_ends_with_the_folder_and_one_command(wizard, tmp_path):
         assert app.screen.look.view == "export", "an input takes the keys of commands as text"
         await user.press("up")
         await user.type("Not a name")
-        await user.press("enter", then="✖ Cluster name")
-        await user.press("escape", then="⏎ Write", without="✖ Cluster name")
+        await user.press("enter", then="│ ✖ ")
+        await user.press("escape", then="⏎ Write", without="│ ✖ ")
         await user.press("u", then="eks-standard-cloudformation/")
         await user.fill({"Cluster name": "shop"})
-        screen = await user.press("enter", then="Then run ./shop-cloudformation/apply.sh --create")
-        assert "✓ Wrote shop-cloudformation/" in screen
-        assert "Fill in 4 placeholders and write again" in screen
-        assert not any(row.id.startswith("copy") for row in user.export.rows)
-        user.export.action_copy()
-        await user.press("enter", then="─ API allowlist")
-        await user.press("escape 3", without="Cluster name")
+        await user.press("enter", then="k8s-advisor shop-cloudformation/")
+        await user.press("m down enter 3", without="Next steps")
     assert (tmp_path / "shop-cloudformation/README.md").is_file()
-    assert app.clipboard == "./shop-cloudformation/apply.sh --create"
+    assert app.clipboard == "k8s-advisor shop-cloudformation/"
 
 
 @pytest.mark.long
@@ -150,18 +134,18 @@ async def test_a_click_applies_a_value_and_a_rejected_one_stops_the_write(wizard
     app = wizard(source=load_named("eks-standard"))
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
-        name, folder, cidrs, *_ = (field.input for field in user.export.form.fields)
+        _, name, cidrs, *_, folder, _ = (row.control for row in user.export.form.rows.values())
         await pilot.click(cidrs)
         await user.type("52.28.10.0/24")
         await pilot.click(folder)
-        await user.wait_for("Fill in 3 placeholders")
+        await user.wait_for("2 values missing")
         assert cidrs.value == "52.28.10.0/24", "a value that was filled in stays in the form"
         await user.type("~nobody-here/out")
         await pilot.click(name)
-        await user.press("escape w", then="✖ Folder: Cannot use this path")
+        await user.press("escape w", then="✖ Cannot use this path")
         assert app.focused is folder
-        await user.type("shop.example/")
-        await user.press("enter escape w", then="✓ Wrote shop.example/")
+        await user.type("shop.example")
+        await user.press("enter enter", then="k8s-advisor shop.example/")
     assert "52.28.10.0/24" in (tmp_path / "shop.example/shop.yaml").read_text()
 
 
@@ -172,21 +156,20 @@ async def test_find_opens_a_section_and_the_help_explains_the_symbols(wizard):
         await user.press("escape slash", then="Search actions")
         await user.type("Preview the exported files")
         await user.press("enter", then="README.md")
-        assert user.export.current_row.id == "files"
-        labels = [row.label.plain.split()[0] for row in user.export.rows if row.id]
-        text = await user.press("question_mark", then="It deploys")
-        for symbol in (label for label in labels if len(label) == 1 and not label.isalnum()):
-            assert f" {symbol} " in text
+        assert user.export.details.section == "files"
+        assert " ✎ " in await user.press("question_mark", then="It deploys")
 
 
 @pytest.mark.long
 async def test_a_redraw_right_after_an_arrow_key_keeps_the_move(wizard):
     async with wizard("eks-standard").run_test(size=WIDE) as pilot:
-        page = (await open_export(pilot)).export
+        user = await open_export(pilot)
+        await user.press("v")
+        page = user.export.details
         ids = [row.id for row in page.rows if row.id]
         below = ids[ids.index(page.current_row.id) + 1]
         page.action_move(1)
-        page.show()
+        page.show(user.export.reviewer.review)
         await wait_for_screen(pilot)
         assert page.current_row.id == below
 
@@ -196,8 +179,8 @@ async def test_a_rejected_design_is_written_to_one_file_after_a_warning(wizard, 
     app = wizard(source=load_named("ha-kops", {"etcd.topology": "dedicated"}))
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
-        assert "manual step" in await user.wait_for("✖ No machine runs etcd alone")
         await user.fill({"Folder": "mine.yaml"})
+        await user.wait_for("✖ No machine runs etcd alone")
         await user.press("enter", then="Write anyway")
         await user.press("w", then="Written")
         expected = export("kops", app.work.design, app.opening.catalog).text
@@ -212,13 +195,13 @@ async def test_a_file_of_the_user_is_replaced_only_when_told_so(wizard, tmp_path
     (folder / "README.md").write_text("mine")
     async with app.run_test(size=WIDE) as pilot:
         user = User(pilot)
-        screen = await user.press("4", then="Before you deploy")
+        screen = await user.press("4 up", then="Writing deploys nothing")
         await user.press("w", then="You wrote or edited 1 file")
         await user.press("enter", without="You wrote or edited")
         assert (folder / "README.md").read_text() == "mine", "Cancel is the default"
         await user.press("w", then="You wrote or edited 1 file")
-        await user.press("r", then="Then run ./shop-eksctl/apply.sh --create")
-        assert "Replaced README.md" in user.export.current_row.about.plain
+        await user.press("r", then="k8s-advisor shop-eksctl/")
+        await user.wait_for("Replaced README.md")
     assert (folder / ".k8s-advisor-copies/1/README.md.bak").read_text() == "mine"
     written = [path for path in folder.rglob("*") if path.is_file()]
     count = sum(".k8s-advisor" not in str(path.relative_to(folder)) for path in written)
@@ -230,7 +213,7 @@ async def test_a_change_that_needs_a_new_cluster_is_written_only_after_a_questio
     app, config = wizard(source=load_named("ha-kops")), tmp_path / "shop-kops/shop.yaml"
     async with app.run_test(size=WIDE) as pilot:
         user = User(pilot)
-        await user.press("4", then="Before you deploy")
+        await user.press("4", then="Irreversible answers")
         await user.press("w", then="Written")
         first = config.read_text()
         app.work.apply({"network.vpc_cidr": "10.8.0.0/16"}, "VPC CIDR")
@@ -247,12 +230,13 @@ async def test_each_file_can_be_read_to_its_last_line_and_copied(wizard):
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
-        await user.move_to("file:addons/")
+        await user.move_to("files", "file:addons/")
         await user.press("enter", then="- addons/")
         assert any(
-            row.id.startswith("file:addons/") and row.id[-1] != "/" for row in user.export.rows
+            row.id.startswith("file:addons/") and row.id[-1] != "/"
+            for row in user.export.details.rows
         )
-        await user.move_to("file:ha-kops.yaml")
+        await user.move_to("files", "file:ha-kops.yaml")
         await user.press("enter", then="apiVersion: kops.k8s.io")
         assert app.clipboard.startswith("# Cluster ha-kops for kops")
         await app.screen.run_action("enlarge")
@@ -263,12 +247,11 @@ async def test_each_file_can_be_read_to_its_last_line_and_copied(wizard):
 
 
 @pytest.mark.long
-async def test_a_report_is_previewed_and_written(wizard, catalog, tmp_path):
+async def test_a_report_is_written(wizard, catalog, tmp_path):
     app = wizard(rules=RuleBook.bundled(catalog))
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
-        await user.move_to("report-html")
-        await user.wait_for("# ha-kops")
+        await user.move_to("reports", "report-html")
         await user.press("enter", then="Enter a file name")
         await user.press("enter", without="Enter a file name")
         await app.workers.wait_for_complete()
@@ -303,9 +286,8 @@ async def test_the_edit_of_a_file_warns_that_a_node_group_is_replaced(wizard, ca
         app.work.apply({"nodes.pools[web].instance_types": ["m7i.large"]}, "Newer instances")
         user = await open_export(pilot)
         screen = await user.wait_for("changes to shop.yaml")
-        assert "placeholder" not in screen
+        assert "draft" not in screen
         assert "Add-ons" not in screen, "an edit of a file installs none"
-        await user.move_to("Effects on the running cluster")
         await user.wait_for('Node group "web" cannot be')
 
 

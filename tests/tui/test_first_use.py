@@ -53,7 +53,7 @@ async def test_a_design_starts_from_a_cidr_and_outgrows_its_headroom(app, catalo
         assert f"What do you need in {CIDR}?" in await user.enter(CIDR)
         await user.wait_for("so 100.64.0.0/16 is added to the VPC.")
         await user.press("enter " * 5, then="Recommended", without="Searching")
-        await user.press("enter", then="Number of Availability Zones")
+        await user.press("enter", then="How many Availability Zones?")
         await app.work.answer(get_question("pods"), 1000)
         assert user.design.network.vpc_cidr == CIDR
         table = build_address_table(user.design, catalog)
@@ -77,7 +77,7 @@ async def test_one_nat_gateway_reads_the_same_everywhere(app, monkeypatch):
         user = Walker(pilot)
         await user.wait_for("What do you need?")
         await user.press("enter " * 5, then="Recommended", without="Searching")
-        await user.press("enter", then="Number of Availability Zones")
+        await user.press("enter", then="How many Availability Zones?")
         await app.work.answer(get_question("nat"), "single")
         assert "…" not in (await user.wait_for("✖ AZ outage")).splitlines()[0]
         assert not app.work.session.advise(get_question("cni"), None).note
@@ -105,7 +105,7 @@ async def test_find_opens_what_it_shows(app):
         user = Walker(pilot)
         await user.wait_for("What do you need?")
         await user.press("enter " * 5, then="Recommended", without="Searching")
-        await user.press("enter", then="Number of Availability Zones")
+        await user.press("enter", then="How many Availability Zones?")
         await user.press("enter", then="▸ Platform")
         await user.press("slash")
         await user.type("maximum node count")
@@ -139,7 +139,7 @@ async def test_an_export_names_its_steps_its_design_and_its_row(
         await user.press("tab", then="─ Cluster name ─")
         await user.enter("kp")
         await user.press("escape", then="⏎ Write")
-        text = await user.press("enter", then="./kp-kops/apply.sh --create")
+        text = await user.press("enter", then="k8s-advisor kp-kops/")
         assert "Step 2" not in text
         assert "Copy block" not in text
         await user.press("s", then=" kp    Design")

@@ -39,11 +39,9 @@ async def test_the_three_lines_come_before_the_write(wizard, folder):
         await user.press("escape", without="Write this change")
         assert DESIGN.read_text() == before
         await user.press("w", then="Write this change to infra?")
-        screen = await user.press(
-            "enter", then="For a running cluster, run ./infra/apply.sh --plan"
-        )
+        screen = await user.press("enter", then="./infra/apply.sh --plan")
         assert "Cluster name" not in screen, "another name needs a new cluster"
-        await user.press("w", then="Next, run ./infra/apply.sh --plan")
+        await user.press("w", then="List any steps that earlier")
         assert app.work.is_saved
         app.work.apply({"title": "Shop"}, "Title")
         app.work.storage.save(app.work.origin)  # the export's write of the file is no conflict

@@ -58,7 +58,7 @@ async def test_every_screen_has_a_button_and_a_short_list_of_keys(tmp_path, size
         for tab in "2341":
             await pilot.press(tab)
             text = await check_frame(pilot)
-            if size == (200, 55):
+            if size == (200, 55) and tab != "4":
                 assert "What happens if" in text
                 assert not re.search(r"What happens if +\d+ more", text), text
 

@@ -76,9 +76,9 @@ def test_a_second_missed_goal_is_never_hidden_behind_the_first(judge):
         assert line.count("✖") == 2 or line.endswith("✖ Goals"), line
 
 
-def test_a_preview_is_named_if_there_is_room(over_budget):
+def test_a_preview_is_named_even_in_a_narrow_header(over_budget):
     assert read_figures(over_budget, 40, is_preview=True) == "Preview: $N/month ✖ Budget"
-    assert read_figures(over_budget, 30, is_preview=True) == "$N/month ✖ Budget"
+    assert read_figures(over_budget, 30, is_preview=True) == "Preview: $N/mo ✖ Budget"
 
 
 @pytest.mark.parametrize(

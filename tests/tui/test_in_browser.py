@@ -56,7 +56,7 @@ async def test_exports_are_downloaded(
         assert "Folder" not in form
         await pilot.press("w")
         await wait_for_screen(pilot, lambda _: name in delivered)
-    assert set(tmp_path.iterdir()) == before
+    assert set(tmp_path.iterdir()) - {pilot.app.opening.store.root} == before
     assert {"README.md", "change.sh"} <= set(ZipFile(BytesIO(delivered[name])).namelist())
 
 

@@ -7,7 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from advisor import api
+from advisor.formats.input_files import DESIGN_FILE
 from tests.support import terminal
+from tests.support.applied_folders import AppliedFolder
+from tests.support.fake_tools.toolbox import PUBLIC_ADDRESS
 
 pytestmark = [
     pytest.mark.needs("tmux"),
@@ -16,21 +20,38 @@ pytestmark = [
 WIZARD = (sys.executable, "-m", "advisor")
 
 
-@pytest.mark.long
-def test_from_the_start_to_an_export(private_home: Path, tmp_path: Path) -> None:
-    with terminal.terminal(WIZARD, tmp_path, 80, 24) as shown:
-        shown.shows("What do you need?")
-        shown.press("Escape")
-        shown.shows("Answer a few questions")
-        shown.press("Down", "Enter")
-        shown.shows("Design  Problems")
-        shown.press("4")
-        shown.shows("Before you deploy")
-        shown.press("w")
-        shown.shows("./eks-standard-cloudformation/apply.sh --create")
-    folder = tmp_path / "eks-standard-cloudformation"
-    assert "AWS::EKS::Cluster" in (folder / "eks-standard.yaml").read_text(encoding="utf-8")
-    assert "./preflight.sh" in (folder / "README.md").read_text(encoding="utf-8")
+@pytest.mark.slow
+@pytest.mark.long(except_first=True)
+@pytest.mark.parametrize(
+    ("target", "questions", "buckets"),
+    [("kops", 11, 2), ("eksctl", 9, 0), ("cloudformation", 10, 0)],
+)
+def test_a_name_an_address_and_a_domain_end_in_a_cluster(
+    private_home: Path, tmp_path: Path, target: str, questions: int, buckets: int
+) -> None:
+    script = '"$@"; echo "exit code $?"; read -r _'
+    command = ("sh", "-c", script, "sh", *WIZARD, "--export", target)
+    stops = {
+        "★ Recommended": ["Enter"] * 6,
+        "How many Availability Zones?": ["Enter"] * questions,
+        "2 values missing": ["Enter", "shop", "Enter", PUBLIC_ADDRESS, *["Enter"] * (1 + buckets)],
+        "─ Application domain": ["apps.acme.test", "Enter", "Enter", "Enter"],
+        "Files written": ["Enter"],
+    }
+    assert sum(keys.count("Enter") for keys in stops.values()) <= 26
+    with terminal.terminal(command, tmp_path, 80, 24) as shown:
+        for text, keys in stops.items():
+            shown.shows(text)
+            shown.press(*keys)
+        assert f"./shop-{target}/apply.sh --create" in shown.shows("exit code 0")
+    written = tmp_path / f"shop-{target}"
+    design = api.load(written / DESIGN_FILE).design
+    folder = AppliedFolder(tmp_path, target, design, has_real_scripts=True)
+    folder.path = written
+    for script in written.glob("pin-amis.sh"):  # the fake account has no AMIs
+        script.unlink()
+        script.symlink_to(folder.toolbox.directory / "client")
+    assert "All steps are done" in folder.apply("--create").output
 
 
 @pytest.mark.slow

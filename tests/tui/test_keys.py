@@ -13,8 +13,8 @@ from tools.wizard_screen import wait_for_screen, wait_until_idle
 SIZE = (120, 40)
 
 
-def test_there_are_at_most_37_default_keys() -> None:
-    assert len({key for command in list_key_commands() for key in command.keys}) <= 37
+def test_there_are_at_most_43_default_keys() -> None:
+    assert len({key for command in list_key_commands() for key in command.keys}) <= 43
 
 
 MEANINGS = {
@@ -22,15 +22,21 @@ MEANINGS = {
     "b": ("browse for a value that is not on screen", "read_vpc types"),
     "c": ("compare", "compare other"),
     "d": ("duplicate", "duplicate"),
+    "e": ("extend the cluster with add-ons", "addons"),
     "f": ("fit the budget again", "fit_budget"),
+    "i": ("irreversible answers", "irreversible"),
     "j": ("down", "down"),
     "k": ("up", "up"),
     "m": ("show more", "more"),
+    "n": ("give another name", "rename"),
     "o": ("open another design", "file home open"),
+    "p": ("print the main file", "print"),
     "q": ("quit, or close a dialog", "quit close leave"),
     "r": ("redo", "redo"),
     "s": ("save", "save"),
+    "t": ("report", "report"),
     "u": ("undo", "undo"),
+    "v": ("view the files", "files"),
     "w": ("write files", "write"),
     "x": ("take the row off its list", "discard remove waive"),
     "y": ("take the recommendation", "recommended"),
@@ -147,7 +153,7 @@ async def test_the_wizard_tells_what_it_left_out(wizard: Callable[..., AdvisorAp
 NEED_A_CONTEXT = {
     *("Back", "Design", "Increase value", "Decrease value", "Leave the input"),
     *("Take ★", "Search the list", "Resize nodes", "Read an existing VPC"),
-    *("Fit the budget again", "Leave the form"),
+    *("Fit the budget again", "Stop typing", "Next field"),
 }
 
 
@@ -178,3 +184,11 @@ async def test_paging_a_list_that_has_no_layout_yet_does_nothing(wizard, action)
         answers = app.screen.query_one("#answers")  # hidden until it gets the focus
         await answers.run_action(action)
         assert (answers.highlighted, app.crash) == (None, None)
+
+
+def test_a_configured_key_wins_over_one_for_the_details_of_export() -> None:
+    keymap, notes = build_keymap({"design.undo": "i", "export.fill": "g"})
+    assert (keymap["design.undo"], keymap["export.fill"]) == ("i", "g")
+    assert [note.partition(" (")[0] for note in notes] == [
+        "keys.design.undo takes i from export.irreversible"
+    ]

@@ -54,33 +54,37 @@ class User:
 
     async def wait_for_export(self):
         """Return the Export page once all of its comparisons have arrived."""
-        await self.wait_for("─ Export ─")
+        await self.wait_for("Export")
         screen = await wait_until_idle(self.pilot)
-        assert self.export.is_complete
+        assert self.export.reviewer.review.comparisons.tools
         assert self.export.has_focus_within
         return screen
 
-    async def move_to(self, row_id):
-        """Move to a row of the Export page, and count the keys, with one to open its section."""
-        start, was_listed = (
-            self.export.current_row.id,
-            any(r.id == row_id for r in self.export.rows),
-        )
-        self.export.select(row_id)
-        assert self.export.current_row.id == row_id
-        ids = [row.id for row in self.export.rows if row.id]
-        self.keys += abs(ids.index(row_id) - ids.index(start)) + (not was_listed)
+    async def click(self, text, *, then=""):
+        """Click the first place where ``text`` stands."""
+        lines = (await self.wait_for(text)).splitlines()
+        row = next(at for at, line in enumerate(lines) if text in line)
+        await self.pilot.click(offset=(lines[row].index(text), row))
+        return await self.wait_for(then)
+
+    async def move_to(self, section, row_id):
+        """Open a list of the Export page, move to one of its rows, and count the keys."""
+        await self.export.action_reveal(section).wait()
+        details = self.export.details
+        start, ids = details.current_row.id, [row.id for row in details.rows if row.id]
+        details.select(row_id)
+        self.keys += abs(ids.index(row_id) - ids.index(start)) + 1
         await wait_for_screen(self.pilot)
 
     async def fill(self, values):
-        """Go through the form of the Export page, and type the ``values`` by field title."""
-        await self.press("tab")
-        await wait_for_screen(self.pilot, lambda _: self.export.form.focused_field is not None)
-        while field := self.export.form.focused_field:
-            if field.title in values:
-                await self.type(values[field.title])
+        """Go down the Export form to its button, and type the ``values`` by title."""
+        form = self.export.form
+        form.focus_row("tool")
+        while (row := form.current_row).key != "write":
+            if row.title in values:
+                await self.type(values[row.title])
             await self.press("enter")
-            assert self.export.form.focused_field is not field, screen_text(self.app)
+            assert form.current_row is not row, screen_text(self.app)
 
     async def choose_row(self, row):
         """Move down from the first design to the one whose line contains ``row``."""
@@ -145,19 +149,14 @@ async def test_a_new_user_reaches_a_complete_export(app, tmp_path, row, target, 
         await user.press("4")
         await user.wait_for_export()
         if target != app.work.design.provisioner.tool:
-            await user.move_to(f"tool-{target}")
-            await user.press("enter")
-            await user.press("w", then="Cluster name")
-        page = await user.wait_for_export()
-        announced = int(re.search(r"Fill in (\d) placeholders", page)[1])
-
-        titles = [field.title for field in user.export.form.fields]
-        assert titles[:2] == ["Cluster name", "Folder"]
-        assert len(titles[2:]) == announced
+            await user.move_to("tool", f"tool-{target}")
+            await user.press("enter", then="Cluster name")
+        await user.wait_for("Write a draft: 2 values missing")
+        titles = [row.title for row in user.export.form.rows.values()]
         values = {title: VALUES[key] for title in titles for key in VALUES if key in title}
         await user.fill(values | {"Cluster name": "shop"})
-        await user.wait_for("→ Write", without="placeholder")
-        await user.press("enter", then=f"Next, run ./shop-{target}/apply.sh --create")
+        await user.wait_for("Write", without="draft")
+        await user.press("enter", then=f"./shop-{target}/apply.sh --create")
         assert command in (tmp_path / f"shop-{target}" / "README.md").read_text()
         design = app.work.design
 
@@ -175,7 +174,7 @@ async def test_the_closest_design_opens_with_the_budget_that_it_misses(app):
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
         await user.wait_for("What do you need?")
-        await user.press("down down 9 x 0 down down right")
+        await user.press("down down 9 0 down down right")
         screen = await user.wait_for("over your budget of $90.", without="Searching")
         assert "As specified, $" in screen
         assert "★" not in screen
@@ -200,7 +199,7 @@ async def test_invalid_answers_are_explained_and_never_searched(app, monkeypatch
     async with app.run_test(size=(80, 24)) as pilot:
         user = User(pilot)
         await user.wait_for("✖ Nothing to see.")
-        await user.press("enter 0 enter", then="Size: Enter a whole number from 1 to 150,000.")
+        await user.press("enter 0 enter", then="Type a whole number from 1 to 150,000")
         assert app.focused.name == "pods"
         await user.type("7")
         await user.press("tab")
@@ -234,7 +233,7 @@ async def test_a_choice_waits_for_the_search_of_the_current_answers(app, monkeyp
         await user.press("enter 6 0 enter 2 5 0 0 enter enter enter 4")
         assert app.work is None
         may_finish.set()
-        await user.wait_for("Before you deploy")
+        await user.wait_for("Irreversible answers")
         assert app.work.design.workload.pods == 60
 
 
@@ -275,7 +274,7 @@ async def test_a_mended_allowlist_reaches_the_design_that_a_click_opens(app):
         await user.press("m", then="Largest pod")
         allowlist = app.screen.query_one("#field-api_allowlist", Input)
         allowlist.value = "8.8.4"
-        await user.wait_for("✖ API allowlist: '8.8.4' does not")
+        await user.wait_for('✖ API allowlist: "8.8.4" is not')
         await user.wait_for("Correct the marked answer")
         allowlist.value = "8.8.4.0/24, 9.9.9.9"
         await user.wait_for("Designs", without="Correct the marked answer")
@@ -325,7 +324,7 @@ async def test_the_export_target_and_the_optional_needs_reach_the_search(
         assert "New design for eksctl" in screen
         await user.press("down down down down down right space", then="eksctl, False, 1.5. jobs")
         await user.press("down space", then="eksctl, False, 1.5. jobs pci")
-        await user.press("down space right space", then="eksctl, True, 1.0. jobs pci")
+        await user.press("down space right space", then="eksctl, True, 1. jobs pci")
 
 
 @pytest.mark.long

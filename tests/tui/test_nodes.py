@@ -181,7 +181,7 @@ async def test_enter_on_arrival_continues_and_changes_nothing(wizard):
     async with app.run_test(size=SMALL) as pilot:
         assert "● workers" in await open_nodes(pilot)
         await pilot.press("enter")
-        assert "Which IAM roles get access?" in await wait_until_idle(pilot)
+        assert "Cluster name" in await wait_until_idle(pilot)
         assert app.work.is_saved
 
 

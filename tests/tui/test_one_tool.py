@@ -71,7 +71,7 @@ async def test_after_the_switch_the_export_is_for_cloudformation_until_it_is_und
         assert describe(app.work.design) == ("cloudformation", "dedicated")
         app.screen.action_view("export")
         await user.wait_for_export()
-        assert "files for CloudFormation" in screen_text(app)
+        assert re.search("Tool +CloudFormation", screen_text(app))
         assert "Quit and print the main file" in screen_text(app)
         await app.work.answer(get_question("etcd-topology"), "stacked")
         assert app.work.export_target == "kops"

@@ -23,7 +23,7 @@ def describe(judge):
 
 
 def draw(architecture, baseline=None, width=90, height=None, subject=""):
-    picture = build_picture(architecture, baseline)._replace(subject=subject)
+    picture = build_picture(architecture, baseline)._replace(subject=subject, is_detailed=True)
     return [line.plain for line in render_picture(picture, width, height)]
 
 
@@ -267,14 +267,15 @@ def test_a_part_has_its_own_rounding_and_other_takes_the_remainder(describe):
                 assert find_line(lines, row.label).rsplit("│")[-1].split() == [str(round(row.usd))]
 
 
-def test_the_total_says_when_the_rounded_parts_do_not_add_up(describe):
-    notes = set()
-    for height in (None, 99):  # only the lower picture has a row for other parts
-        lines = draw(describe("eks-standard"), height=height)
+def test_outside_cost_more_room_adds_no_row_and_the_parts_add_up(describe):
+    picture, forms = build_picture(describe("eks-standard")), []
+    for height in (None, 20, 99):
+        lines = [line.plain for line in render_picture(picture, 90, height)]
         figures = filter(None, (re.search(r" ([\d,]+)$", line) for line in lines))
         *parts, total = (int(figure[1].replace(",", "")) for figure in figures)
-        notes.add((sum(parts) == total, "of the unrounded parts" in lines[-1]))
-    assert notes == {(True, False), (False, True)}
+        assert sum(parts) == total
+        forms.append([line for line in lines if line[:1].strip()])
+    assert forms[0] == forms[1] == forms[2]
 
 
 @named_cases(

@@ -14,9 +14,6 @@ from tools.wizard_screen import screen_segments, wait_until_idle
 @pytest.mark.parametrize(
     ("preset", "text", "expected"),
     [
-        ("ha-kops", "Region eu", ("region", None)),
-        ("ha-kops", "VPC 10", ("vpc-range", None)),
-        ("ha-kops", "Private subnet", ("vpc-range", None)),
         ("ha-kops", "eu-central-1b", ("zone-count", None)),
         ("ha-kops", "Ingress", ("load-balancer", None)),
         ("ha-kops", "API endpoint", ("api-scheme", None)),
@@ -26,7 +23,6 @@ from tools.wizard_screen import screen_segments, wait_until_idle
         ("ha-kops", "workers", ("pools", "workers")),
         ("ha-kops", "Cilium", ("cni", None)),
         ("ha-kops", "Cluster Autoscaler", ("autoscaler", None)),
-        ("ha-kops", "Data transfer", ("east-west-traffic", None)),
         ("ha-kops", "S3", None),
         ("ha-kops", "Total", None),
         ("eks-standard", "Control plane", ("control-plane", None)),

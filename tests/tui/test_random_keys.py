@@ -161,7 +161,7 @@ async def test_random_start_screen_actions_lose_no_design(calls, wizard, store, 
     # Three names of one letter make clashes with saved and deleted designs frequent.
     moves = ["x", "x x", "u", "down", "home", "end enter down enter escape home"]
     for name in "efg":
-        moves += [f"r {name} enter escape", f"d {name} enter escape"]
+        moves += [f"n {name} enter escape", f"d {name} enter escape"]
     typed: list[str] = []
     app = wizard(None)
     async with app.run_test(size=SIZES[seed]) as pilot:

@@ -70,7 +70,7 @@ def start(wizard, context, searches, store):
             if not saved:
                 await user.wait_for("What do you need?")
                 await user.press("enter " * 5, then="Recommended", without="Searching")
-                await user.press("enter", then="Number of Availability Zones")
+                await user.press("enter", then="How many Availability Zones?")
             await user.read()
             yield user
 
@@ -81,10 +81,10 @@ def start(wizard, context, searches, store):
 @pytest.mark.parametrize(
     ("answers", "tool", "limit"),
     [
-        pytest.param({}, None, 12, id="eks"),
-        pytest.param({"control-plane": False, "control-plane-count": 3}, "kops", 14, id="kops"),
+        pytest.param({}, None, 10, id="eks"),
+        pytest.param({"control-plane": False, "control-plane-count": 3}, "kops", 12, id="kops"),
         pytest.param(
-            {"control-plane": False, "etcd-topology": "dedicated"}, None, 14, id="external-etcd"
+            {"control-plane": False, "etcd-topology": "dedicated"}, None, 12, id="external-etcd"
         ),
     ],
 )
@@ -124,8 +124,8 @@ async def test_route(start, screens, answers, tool, limit):
 async def test_a_cluster_with_grpc_fits_into_a_given_24(start):
     async with start() as user:
         await user.press("enter enter", then="Address plan")
-        assert "Secondary CIDR for pods: not set →" in await user.enter("10.20.30.0/24")
-        await user.press("enter", then="example, enter yours")
+        assert "Secondary CIDR for pods" in await user.enter("10.20.30.0/24")
+        assert "example, enter yours" in await user.open("api-ranges")
         await user.enter("52.28.10.0/24")
         await user.press("enter enter", then="[x] HTTP")
         await user.press("down", then="Preview: with gRPC")
@@ -139,9 +139,9 @@ async def test_a_cluster_with_grpc_fits_into_a_given_24(start):
 async def test_a_vpc_id_leads_to_its_cidr_and_subnets(start):
     async with start() as user:
         await user.open("vpc")
-        assert "What is the VPC's CIDR?" in await user.enter(VPC)
-        assert "▸   Subnets" in await user.enter("10.20.30.0/24")
-        await user.press("enter", then=f"Subnets of {VPC}")
+        assert f"Which subnets of {VPC}?" in await user.enter(VPC)
+        await user.press("t enter", then="Enter a value")
+        assert f"Subnets of {VPC}" in await user.enter("10.20.30.0/24")
         for number in range(6):
             await user.enter(f"subnet-0123456789abcdef{number} 10.20.30.{number * 32}/27")
         assert len(user.design.network.subnets) == 6
@@ -154,11 +154,11 @@ async def test_an_answer_that_is_handed_back_follows_again_after_saving(start, s
     async with start() as user:
         await user.open("nat")
         await user.choose("single")
-        assert "· your answer" in await user.open("nat")
-        await user.press("y", then="CNI plugin ·")
-        assert "· follows your answers" in await user.open("nat")
-        await user.press("u", then="· your answer")
-        await user.press("r", then="· follows your answers")
+        assert "your answer ·" in await user.open("nat")
+        await user.press("y", then="Which CNI plugin?")
+        assert "chosen for you ·" in await user.open("nat")
+        await user.press("u", then="your answer ·")
+        await user.press("r", then="chosen for you ·")
         await user.open("cpu-requests")
         await user.enter("7")
         await user.press("up", then="y Reset answer")
@@ -189,11 +189,8 @@ async def test_the_nodes_of_a_saved_design_follow_ten_times_the_pods(
         if is_preset:
             await user.wait_for("Resize the nodes?")
             await user.press("enter")
-        nodes = "Nodes in all groups: " if user.design.nodes.pools[1:] else "Worker nodes: "
-        assert "IP addresses: enough" in await user.wait_for(nodes)
+        await user.wait_for("Nodes         → ")
         assert user.app.work.evaluation.bill.total > 5 * before.bill.total
-        await user.press("question_mark", then="Total memory requests: ")
-        await user.press("escape u", without=nodes)
 
 
 @pytest.mark.long
@@ -201,11 +198,11 @@ async def test_export_edits_the_irreversible_answers_off_the_route(start):
     async with start() as user:
         await user.press("4")
         await user.wait_for_export()
-        await user.move_to("irreversible")
-        await user.press("enter")
         for path in ("kubernetes.version", "identity.eks_auth_mode", "security.secrets_encryption"):
             before = paths.get(user.design, path)
-            await user.move_to(f"irreversible-{decisions.find_decision_by_path(path).id}")
+            await user.move_to(
+                "irreversible", f"irreversible-{decisions.find_decision_by_path(path).id}"
+            )
             await user.press("enter", then="Back to Export")
             await user.press("up enter" if user.pane.cursor else "down enter")
             await user.wait_for_export()
@@ -249,7 +246,7 @@ async def test_handing_back_an_answer_with_the_star_says_what_it_became(start):
         await user.open("ip-family")
         await user.choose("ipv6")
         assert "y Reset answer" in await user.open("ip-family")
-        await user.press("y", then="IP family: IPv6 → IPv4")
+        await user.press("y", then="● IPv4")
 
 
 @pytest.mark.long

@@ -156,7 +156,7 @@ async def test_unsaved_changes_go_into_the_copy(wizard, store):
     app = wizard(None)
     async with app.run_test(size=(120, 40)) as pilot:
         await pilot.press("enter", "3")
-        assert "d Duplicate" in await wait_until_idle(pilot)
+        await wait_until_idle(pilot)
         app.work.apply({"network.nat.mode": "single"}, "NAT gateways")
         await pilot.press("d")
         assert "⏎ Confirm" in await wait_until_idle(pilot)

@@ -118,14 +118,8 @@ async def test_compare_saved_designs(start, screens, store, monkeypatch):
 async def test_export_of_a_new_cluster(start, screens):
     async with start("dev", (100, 30)) as tour:
         await tour.press("4")
-        export = tour.app.screen.query_one(ExportView)
-        for section in ("tool", "addons"):
-            export.action_reveal(section)
-            await tour.press("down")
-            if section == "addons":
-                await tour.press("space")
-            export.select(section)
-            await tour.press("space", records=False)
+        for keys in ("space down", "e down", "space", "m", "escape up"):
+            await tour.press(keys)
     assert tour.text == screens
 
 
@@ -147,9 +141,10 @@ async def test_problems_of_a_file(start, screens):
         await tour.press("4")
         await tour.press("w")
         await tour.press("a", records=False)
-        export = tour.app.screen.query_one(ExportView)
+        await tour.press("m", records=False)
+        export = tour.app.screen.query_one(ExportView).details
         written, _, heading, step = (row.label.plain for row in export.rows[:4])
-        assert (written, heading) == ("✓ Files written", "Next steps")
+        assert (written, heading) == ("Files written", "Next steps")
         assert step.startswith("1. eksctl utils update-cluster-vpc-config")
     assert "privateAccess: true" in Path("shop.yaml").read_text()
     assert tour.text == screens

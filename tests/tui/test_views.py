@@ -153,9 +153,7 @@ async def test_a_file_of_another_tool_opens_on_its_findings_with_the_change_of_t
 async def test_an_export_into_no_folder_says_so_in_place(wizard: Wizard) -> None:
     app = wizard()
     async with app.run_test(size=WIDE) as pilot:
-        await pilot.press("4", "tab")
-        await wait_for_screen(pilot, lambda text: "─ Cluster name ─" in text)
-        await pilot.press("enter")
+        await pilot.press("4", "up", "up")
         type_text(app, "/no/x.yaml")
         await pilot.press("enter")
         assert "Folder /no does not exist." in screen_text(app)

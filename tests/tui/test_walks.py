@@ -66,30 +66,28 @@ class User:
             await self.pilot.press("enter")
         await self.press("", then=then)
 
-    async def enter_backup_bucket_and_git_url(self):
+    async def enter_last_values(self, folder):
+        await self.enter(DOMAIN, then=ASKS_BACKUP_BUCKET)
         await self.enter("acme-backups", then="The repository that Argo")
-        await self.enter("https://git.acme.test/apps", then="⏎ Write")
+        await self.enter("https://git.acme.test/apps", then="Enter a folder")
+        await self.enter(str(folder), then="⏎ Write")
 
-    async def enter_name_and_folder(self, name, folder, *, then):
-        await self.press("tab", then="─ Cluster name ─")
-        await self.enter(name, then="Enter a folder")
-        await self.enter(str(folder), then=then)
+    async def enter_name(self, name, *, then="CIDRs that may connect"):
+        await self.press("enter", then="─ Cluster name ─")
+        await self.enter(name, then=then)
 
     async def run(self, action, *, then):
         """Run an action that has no key, as the search does."""
         await self.app.screen.run_action(action)
         return await self.press("", then=then)
 
-    async def choose(self, row_id, *, then):
-        """Press Enter on a row of the Export page."""
-        self.app.screen.query_one("#export").select(row_id)
+    async def choose_tool(self, tool, *, then):
+        await self.press("space", then="Keep it")
+        self.app.screen.query_one("#export").details.select(f"tool-{tool}")
         return await self.press("enter", then=then)
 
     async def write_export(self, folder):
-        assert "placeholder" not in await wait_for_screen(
-            self.pilot, lambda text: "placeholder" not in text
-        )
-        await self.press("w", then="✓ Wrote")
+        await self.press("enter", then="--create")
         written = "\n".join(file.read_text() for file in folder.rglob("*") if file.is_file())
         assert PLACEHOLDER.findall(written) == []
         return written
@@ -122,14 +120,13 @@ def start(wizard, catalog, rules):
 
 async def test_kops_in_three_azs_with_own_buckets(start, tmp_path):
     async with start("ha-kops") as user:
-        await user.press("4", then="Fill in 6 placeholders")
-        await user.enter_name_and_folder("prod-kops", tmp_path / "out", then="in which kops keeps")
+        await user.press("4", then="3 values missing")
+        await user.enter_name("prod-kops")
+        await user.enter(OFFICE, then="in which kops keeps")
         await user.enter("Acme", then="expected an S3 URI")
-        await user.enter("acme-state", then="CIDRs that may connect")
-        await user.enter(OFFICE, then=ASKS_DOMAIN)
-        await user.enter(DOMAIN, then="bucket that publishes")
-        await user.enter("s3://acme-oidc", then=ASKS_BACKUP_BUCKET)
-        await user.enter_backup_bucket_and_git_url()
+        await user.enter("acme-state", then="bucket that publishes")
+        await user.enter("s3://acme-oidc", then=ASKS_DOMAIN)
+        await user.enter_last_values(tmp_path / "out")
         written = await user.write_export(tmp_path / "out")
     assert "configBase: s3://acme-state/prod-kops" in written
     assert all(f"zone: eu-central-1{letter}" in written for letter in "abc")
@@ -147,15 +144,13 @@ async def test_five_external_etcd_members_in_cloudformation_compared_with_kops(
         await user.press("down enter", then="●  Design")
         await user.run("app.save_as", then="Save the design")
         await user.enter("prod-ext", then="prod-ext    Design")
-        await user.press("escape 4", then="open problems")
-        await user.press("", then="Never booted on AWS")
-        await user.enter_name_and_folder(
-            "prod-ext", tmp_path / "out", then="CIDRs that may connect"
-        )
-        await user.enter(OFFICE, then=ASKS_DOMAIN)
-        await user.enter(DOMAIN, then="bucket that publishes")
-        await user.enter("s3://acme-oidc", then=ASKS_BACKUP_BUCKET)
-        await user.enter_backup_bucket_and_git_url()
+        await user.press("escape 4", then="Problems (")
+        await user.press("up", then="booted on AWS")
+        await user.press("down", then="─ Tool ─")
+        await user.enter_name("prod-ext")
+        await user.enter(OFFICE, then="bucket that publishes")
+        await user.enter("s3://acme-oidc", then=ASKS_DOMAIN)
+        await user.enter_last_values(tmp_path / "out")
         written = await user.write_export(tmp_path / "out")
         await user.press("s c", then="Compare prod-ext with")
         await user.enter("prod-kops", then="Choose prod-kops:")
@@ -170,14 +165,15 @@ async def test_five_external_etcd_members_in_cloudformation_compared_with_kops(
 
 async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_path):
     async with start("eks-standard") as user:
-        await user.press("4", then="Before you deploy")
-        await user.choose("tool-eksctl", then="●  Design")
+        await user.press("4", then="Irreversible answers")
+        await user.choose_tool("eksctl", then="●  Design")
         assert user.design.provisioner.tool == "eksctl"
-        await user.open("vpc", then="Existing VPC ID")
-        await user.enter(VPC, then="What is the VPC's CIDR?")
-        await user.press("tab tab enter", then=f"Subnets of {VPC}")
+        await user.open("vpc", then="Enter a VPC ID")
+        await user.enter(VPC, then=f"Which subnets of {VPC}?")
+        await user.press("t", then="primary CIDR")
+        await user.enter("10.0.0.0/16", then=f"Subnets of {VPC}")
         await user.enter("subnet-0a", then="expected an ID and a CIDR")
-        await user.enter_subnets(then="Which networks are connected")
+        await user.enter_subnets(then="private subnet-0123456789abcdef1")
         await user.press("] ] enter", then="Add a node group")
         await user.press("home down enter", then="GPU: one NVIDIA node")
         await user.press("g", then="Minimum nodes")
@@ -185,15 +181,11 @@ async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_pat
         await user.type("g5.xlarge")
         await user.press("down " * 6, then="Pods select these nodes")
         await user.enter("workload=gpu", then="1 x g5.xlarge")
-        await user.run("view('export')", then="⏎ Keep it")
-        screen = await user.press("w", then="Fill in 4 placeholders before")
-        assert "→ Write" in screen, "a form that was out of view is shown before it is written"
-        await user.enter_name_and_folder(
-            "prod-eks", tmp_path / "out", then="CIDRs that may connect"
-        )
+        await user.run("view('export')", then="3 values missing")
+        await user.enter_name("prod-eks", then="─ Subnets")
+        await user.press("enter", then="─ API allowlist")
         await user.enter(OFFICE, then=ASKS_DOMAIN)
-        await user.enter(DOMAIN, then=ASKS_BACKUP_BUCKET)
-        await user.enter_backup_bucket_and_git_url()
+        await user.enter_last_values(tmp_path / "out")
         written = await user.write_export(tmp_path / "out")
         assert user.design.nodes.pools[1].instance_types == ("g5.xlarge",)
     for expected in ("eksctl.io/", VPC, "subnet-0123456789abcdef6", "key: nvidia.com/gpu"):

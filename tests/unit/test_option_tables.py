@@ -47,7 +47,7 @@ def test_a_guide_names_the_example_cluster(name):
         ("regions", "Warm standby", "Region impaired", "survives"),
         ("etcd-topology", "Managed by AWS", "Option", "★"),
         ("etcd-topology", "Stacked", "Change", "+$"),
-        ("etcd-topology", "Stacked", "AZ degraded", "degraded"),
+        ("etcd-topology", "Stacked", "AZ impaired", "degraded"),
         ("control-plane-nodes", "3 nodes", "Option", "★"),
         ("egress", "per AZ", "Option", "★"),
         ("egress", "Single", "AZ down", "workloads down"),

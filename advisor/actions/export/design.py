@@ -52,8 +52,6 @@ from advisor.versions import parse_version
 
 _AWS: Final = "aws"
 
-_PLACEHOLDER_TOKEN: Final = re.compile(r"\bYOUR-[A-Z]+(?:-[A-Z]+)*")
-
 
 @dataclass(frozen=True, slots=True)
 class ExportResult:
@@ -236,16 +234,6 @@ def _describe_estimate(bill: Bill) -> str:
         f"The estimated cost is {amount} a month{commitment}. For the details at current prices, "
         "run k8s-advisor cost on this folder."
     )
-
-
-def find_placeholder_findings(evaluation: Evaluation) -> tuple[Finding, ...]:
-    """Return the findings about placeholders to replace before the export is applied."""
-    return tuple(each for each in evaluation.findings.fired if each.rule in PLACEHOLDER_RULES)
-
-
-def find_placeholder_tokens(export: Export) -> tuple[str, ...]:
-    """Return the placeholder tokens in the main file, such as YOUR-STATE-BUCKET."""
-    return tuple(dict.fromkeys(_PLACEHOLDER_TOKEN.findall(export.text)))
 
 
 def export_imported_design(

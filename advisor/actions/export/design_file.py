@@ -13,7 +13,7 @@ from advisor.actions.export_history.record import ExportRecord
 from advisor.actions.loading.folder_design import format_export_command
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.input_files import DESIGN_FILE
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.model.documents.comments import write_keeping_comments
 from advisor.model.documents.document import read_design
 from advisor.model.documents.folder_design import (
@@ -59,6 +59,15 @@ class DesignPlace:
     """The design as it was read from ``file``."""
     digest: str | None = None
     """Of ``file`` at that time, if that is known."""
+    uncreated_folder: Path | None = None
+    """The folder whose cluster was not created, as the user has just said."""
+
+    def is_uncreated(self, folder: Path, design: Design | None) -> bool:
+        """Return whether the user has said that the cluster of ``folder`` was not created."""
+        if self.is_in(folder):  # every export marks the folder's own design as created
+            return design is not None and not cluster_exists(design)
+        said = self.uncreated_folder
+        return said is not None and said.resolve() == folder.resolve()
 
     def is_in(self, folder: Path) -> bool:
         """Return whether it is the design of ``folder``."""

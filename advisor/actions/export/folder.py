@@ -28,7 +28,7 @@ from advisor.actions.export_history.earlier_export import (
     read_folder_files,
 )
 from advisor.actions.export_history.kept_ingress import keep_ingress_settings
-from advisor.actions.export_history.placeholders import was_never_created
+from advisor.actions.export_history.placeholders import export_earlier_draft, is_first_cluster
 from advisor.actions.export_history.record import ExportRecord, serialize_record
 from advisor.catalog import Catalog
 from advisor.catalog.snapshot import bundled
@@ -92,6 +92,10 @@ class FolderUpdate(NamedTuple):
     """The ingress settings that stay as the folder has them, instead of today's defaults."""
     changed_answers: tuple[AnswerComparison, ...] = ()
     """The main answers that differ between ``earlier_design`` and the exported design."""
+    was_draft: bool = False
+    """Whether this changes an export that had missing values, and so may not have been deployed."""
+    is_uncreated: bool = False
+    """Whether the user has said that the cluster was not created."""
 
     @property
     def changes_cluster(self) -> bool:
@@ -212,7 +216,10 @@ def _plan_update(
         export, kept = keep_ingress_settings(export, earlier.record, catalog, is_saved=is_saved)
     earlier_reasons = _read_new_cluster_reasons(path)
     adapted, effects = adapt_export(export, earlier, catalog, earlier_reasons, is_first=is_first)
-    if was_never_created(earlier, adapted.changes, catalog):
+    has_changes = adapted.changes.fields or adapted.changes.fixed_fields
+    draft = export_earlier_draft(earlier, catalog) if has_changes else None
+    is_uncreated = place.is_uncreated(path, export.design)
+    if is_first_cluster(path, draft, adapted.changes, is_uncreated=is_uncreated):
         is_first = True
         empty = replace(earlier, record=None)
         adapted, effects = adapt_export(export, empty, catalog, earlier_reasons, is_first=True)
@@ -258,6 +265,8 @@ def _plan_update(
         list_regenerated_files(files.values(), earlier),
         kept,
         tuple(row for row in answers if row.differs),
+        was_draft=draft is not None,
+        is_uncreated=is_uncreated,
     )
     return update, write
 

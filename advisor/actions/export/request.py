@@ -37,6 +37,8 @@ class ExportRequest:
     """The design as it was read from ``design_file``, if it was changed since."""
     digest: str | None = None
     """Of ``design_file`` at that time. It shows whether someone edits the file meanwhile."""
+    uncreated_folder: Path | None = None
+    """The folder whose cluster was not created, as the user has just said."""
 
     @classmethod
     def from_cluster(cls, cluster: Cluster, store: DesignStore) -> ExportRequest:
@@ -72,7 +74,13 @@ class ExportRequest:
         """Return where the design is kept, for an export to a folder."""
         from advisor.actions.export.design_file import DesignPlace  # slow to import
 
-        return DesignPlace(self.design_file, self.store, self.opened or self.design, self.digest)
+        return DesignPlace(
+            self.design_file,
+            self.store,
+            self.opened or self.design,
+            self.digest,
+            self.uncreated_folder,
+        )
 
     def read_files(self, source: DesignSource) -> ClusterFiles:
         """Read the design's cluster at the location of ``source``. Raises ``AdvisorError``."""

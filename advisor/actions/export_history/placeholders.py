@@ -2,38 +2,48 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 from advisor.actions.export_history.changes import ExportChanges
 from advisor.actions.export_history.earlier_export import EarlierExport, read_folder_files
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
 from advisor.formats.exporting.result import Export
 from advisor.formats.writing import export
-from advisor.model.design import Design
 
 
-def had_placeholders(target: str, earlier: Design | None, catalog: Catalog) -> bool:
-    """Return whether the export of ``earlier`` is known to have had values to fill in."""
-    exported = _export_again(target, earlier, catalog) if earlier else None
-    return bool(exported and exported.placeholders)
-
-
-def was_never_created(earlier: EarlierExport, changes: ExportChanges, catalog: Catalog) -> bool:
-    """Return whether ``changes`` fill in a placeholder with which no cluster can be created.
-
-    An example is the kops state store. If it was replaced in the files, a cluster may exist.
-    """
-    record, fixed = earlier.record, {change.path for change in changes.fixed_fields}
-    if record is None or not fixed:
-        return False
-    if (exported := _export_again(record.target, record.design, catalog)) is None:
-        return False
-    main = read_folder_files(earlier.folder, [exported.file]).get(exported.file, b"")
-    filled = (each.text for each in exported.placeholders if each.text and each.field in fixed)
-    return any(text.encode() in main for text in filled)
-
-
-def _export_again(target: str, design: Design, catalog: Catalog) -> Export | None:
+def export_earlier_draft(earlier: EarlierExport, catalog: Catalog) -> Export | None:
+    """Return the last export to a folder, if it is known to have had values to fill in."""
+    if earlier.record is None:
+        return None
     try:
-        return export(target, design, catalog)
+        exported = export(earlier.record.target, earlier.record.design, catalog)
     except AdvisorError:  # an earlier release or a plug-in wrote it
         return None
+    return exported if exported.placeholders else None
+
+
+def is_first_cluster(
+    folder: Path, draft: Export | None, changes: ExportChanges, *, is_uncreated: bool
+) -> bool:
+    """Return whether ``changes`` need a new cluster, and no earlier one needs protecting from them.
+
+    Args:
+        draft: The last export to ``folder``, if it had values to fill in.
+        is_uncreated: Whether the user has said that the cluster was not created. For a complete
+            folder, this frees only the name, since owners of running clusters also answer so to
+            get other nodes.
+    """
+    fixed = {change.path for change in changes.fixed_fields}
+    if is_uncreated and "name" in fixed:
+        return True
+    if draft is None or not fixed:
+        return False
+    filled = [
+        each for each in draft.placeholders if any(path.startswith(each.field) for path in fixed)
+    ]
+    if is_uncreated:
+        return bool(filled) or any(each.stops_scripts for each in draft.placeholders)
+    # No cluster runs with an example such as the kops state store, unless its files were edited.
+    main = read_folder_files(folder, [draft.file]).get(draft.file, b"")
+    return any(each.text and each.text.encode() in main for each in filled)

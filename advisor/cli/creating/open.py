@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import sys
 from dataclasses import replace
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 import click
 
 from advisor import api
-from advisor.cli import RootOptions, reject_options_without_export, root
+from advisor.cli import COMMAND_HINTS, RootOptions, reject_options_without_export, root
 from advisor.cli.common import CommonOptions, cluster_options, report_gaps
 from advisor.cli.options import (
     DESIGN,
@@ -25,13 +25,6 @@ from advisor.errors import NotFoundError
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext, WizardResult
-
-_COMMAND_HINTS: Final = {
-    "list": "To list the saved designs, run: k8s-advisor designs list",
-    "help": "To list the commands, run: k8s-advisor --help",
-    "wizard": "To start the wizard, run k8s-advisor without arguments.",
-}
-"""Words that people try as commands. A design or a file with such a name still opens."""
 
 
 @click.command("open", short_help="Open a design in the wizard (the default command).")
@@ -145,9 +138,7 @@ def require_design(design: str | None, common: CommonOptions) -> None:
 
         commands = root.get_visible_commands(click.get_current_context())
         candidates = list(dict.fromkeys((*commands, *list_design_names())))
-        hint = _COMMAND_HINTS.get(design) or did_you_mean(
-            design, candidates, otherwise=problem.hint
-        )
+        hint = COMMAND_HINTS.get(design) or did_you_mean(design, candidates, otherwise=problem.hint)
         if design in DesignStore().list_deleted_names():
             hint = problem.hint
         kinds = "command, file, saved design or preset"

@@ -18,8 +18,9 @@ from advisor.formats.editing.diff import unified_diff
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.report.changes.export_changes import format_apply_steps, format_changes
 from advisor.report.changes.notice import build_folder_notice, format_notice
-from advisor.report.export import ExportView, format_folder_export, format_placeholders
+from advisor.report.export import ExportView, format_folder_export
 from advisor.report.layout.screen import Screen, Style, join_blocks
+from advisor.report.missing_values import format_fill_steps, format_missing_values
 from advisor.store.files import format_path, read_destination
 from advisor.text import format_count
 
@@ -50,8 +51,9 @@ def write_folder(
         notice,
         summary,
         *details,
-        format_placeholders(update.export, view),
         list(format_apply_steps(update, screen, path)),
+        format_missing_values(update.export, screen, with_ids=True),
+        format_fill_steps(update.export, path, screen),
     )
     write_planned_folder(planned)
     print_report(text, stderr=True)

@@ -15,7 +15,7 @@ QUESTION_SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = {
     "environment": ("env",),
     "availability-target": ("availability", "SLO"),
     "survive-zone-loss": ("goals", "survive zone", "survive AZ outage"),
-    "name": ("cluster name",),
+    "name": ("design name",),
     "pods": ("size", "pod count"),
     "cpu-requests": ("CPU", "vCPUs"),
     "memory-requests": ("memory", "RAM"),
@@ -30,6 +30,7 @@ QUESTION_SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = {
     # EKS asks the first of these two, and a self-managed control plane the second.
     "endpoint-public": ("API access",),
     "api-scheme": ("API access",),
+    "api-ranges": ("API allowlist (CIDRs)",),
     "etcd-topology": ("etcd",),
     "etcd-members": ("etcd nodes", "etcd count"),
     "nat": ("egress",),

@@ -116,7 +116,7 @@ def parse_cidrs(text: str) -> list[str]:
         except ValueError:
             raise InvalidValueError(
                 f'"{printable(word)}" is not a valid answer. Type an IP address or a CIDR, '
-                "such as 10.0.0.0/16."
+                "such as 203.0.113.0/24."
             ) from None
         if address.ip != address.network.network_address:  # dropping the host bits would widen it
             raise InvalidValueError(

@@ -5,7 +5,8 @@ from __future__ import annotations
 from ipaddress import ip_network
 from typing import Final
 
-from advisor.model.design import Design
+from advisor.model.design import Design, is_imported
+from advisor.model.vocabulary import Scheme
 
 EXAMPLE_HOSTED_ZONE: Final = "example.com"
 _EXAMPLE_BUCKET: Final = "example-com"
@@ -21,6 +22,19 @@ def is_example_cidr(cidr: str) -> bool:
         network.prefixlen >= example.prefixlen and network[0] in example
         for example in map(ip_network, _DOCUMENTATION_CIDRS)
     )
+
+
+def list_example_cidrs(design: Design) -> list[str]:
+    """Return the example CIDRs in the allowlist of a public API."""
+    plane = design.control_plane
+    if not plane.endpoint.public or not (plane.managed or plane.api_scheme == Scheme.PUBLIC):
+        return []
+    return [cidr for cidr in plane.endpoint.public_cidrs if is_example_cidr(cidr)]
+
+
+def lacks_subnets(design: Design) -> bool:
+    """Return whether the design uses an existing VPC, in which its subnets are only invented."""
+    return bool(design.network.vpc_id) and not design.network.subnets and not is_imported(design)
 
 
 def is_example_bucket(location: str | None) -> bool:

@@ -216,7 +216,7 @@ DECISIONS: Final = (
         keywords=(*keywords.COMPLIANCE, "admin access"),
         shown_in=Step.NETWORK,
         essential=True,
-        title="API allowlist (CIDRs)",
+        title="API allowlist",
         why=(
             "The CIDRs that may connect to the Kubernetes API. Enter those of your "
             "offices, VPN egress and CI pipelines."

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Final
 
 from advisor.decisions.conditions import (
+    goes_without_domain,
     has_load_balancer,
     has_vpc_pod_ips,
     is_eks,
@@ -26,8 +27,6 @@ from advisor.model.vocabulary import (
     LoadBalancerController,
     LoadBalancerKind,
     Scheme,
-    ServiceDns,
-    Tls,
 )
 
 _STEP: Final = Step.INGRESS
@@ -103,8 +102,7 @@ def _ensure_alb_controller(design: Design) -> Patch:
 
 
 def _needs_domain(design: Design) -> bool:
-    lb = design.load_balancing
-    return has_load_balancer(design) and (lb.tls != Tls.NONE or lb.dns != ServiceDns.NONE)
+    return has_load_balancer(design) and not goes_without_domain(design)
 
 
 def _is_multi_az(design: Design) -> bool:

@@ -141,7 +141,7 @@ _GOALS: Final = (
         step=_STEP,
         in_dialogue=True,
         essential=True,
-        title="Design name",
+        title="Cluster name",
         why=(
             "Used as the file name, the cluster name and the prefix of created resources. Use up "
             "to 63 lowercase letters, digits and hyphens."

@@ -13,7 +13,7 @@ _PROMPTS: Final = {
     "availability-target": "What is the availability target?",
     "survive-zone-loss": "Must the cluster survive an AZ outage?",
     "budget": "What is the monthly budget?",
-    "name": "What is the design's name?",
+    "name": "What is the cluster's name?",
     "rpo": "How many minutes of data may be lost (RPO)?",
     "rto": "How many minutes may a recovery take (RTO)?",
     "hours-per-week": "How many hours a week do the nodes run?",

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from advisor.addons.addon import Addon
 from advisor.addons.ingress import IngressFacts
 from advisor.addons.target import Distribution, infer_target
+from advisor.decisions.conditions import goes_without_domain
 from advisor.decisions.etcd_maintenance import load_etcd_maintenance
 from advisor.formats.aws.writing.network.api_access import describe_private_endpoint
 from advisor.formats.bundle import account_scripts, backups
@@ -29,7 +30,7 @@ from advisor.formats.exporting.bundle_model.placeholders import get_domain, list
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.folder import INSTALL
 from advisor.formats.exporting.readme_sections import CREATE_HEADING, DETAILS_HEADING
-from advisor.formats.exporting.result import CREATE_COMMAND, Placeholder
+from advisor.formats.exporting.result import CREATE_COMMAND, Placeholder, list_missing_values
 from advisor.formats.steps.blocks import list_step_lines
 from advisor.formats.steps.calls import Call, call_program
 from advisor.formats.steps.lines import Command, Detail, Heading
@@ -222,24 +223,23 @@ def build_teardown(deployment: Deployment, delete: Sequence[str]) -> tuple[str, 
 
 
 def _describe_placeholders(deployment: Deployment, own: TargetInstructions) -> Iterator[str]:
-    in_files = list_placeholders(deployment)
+    in_files = list_missing_values(list_placeholders(deployment))
     unsupported = [each.unsupported for each in deployment.installation.addons if each.unsupported]
     in_commands = () if deployment.has_apply_script else own.placeholders
     if in_files or in_commands or unsupported:
         yield Heading("Fill in before you start")
     if in_files:
-        yield "Set these fields in the design and export again:"
-        yield from (Detail(f"{_name_placeholder(each)}: {each.advice}") for each in in_files)
+        yield (
+            "Open this folder with k8s-advisor to fill in these values. In a script, use "
+            "ask --in-place --answer ID=VALUE and export again."
+        )
+        yield from (Detail(f"{each.title_with_id}: {each.advice}") for each in in_files)
     if in_commands:
         yield "Replace these values in the commands below:"
         yield from (Detail(f"{each.text}: {each.advice}") for each in in_commands)
     if unsupported:
         yield "Change kubernetes.version, or set MANUAL_ADDONS=yes and install these add-ons:"
         yield from map(Detail, unsupported)
-
-
-def _name_placeholder(placeholder: Placeholder) -> str:
-    return f"{placeholder.field} ({placeholder.text})" if placeholder.text else placeholder.field
 
 
 def _describe_needs(deployment: Deployment) -> Iterator[str]:
@@ -287,7 +287,8 @@ def _describe_follow_up(deployment: Deployment) -> Iterator[str]:
             f"{get_committed_folder(deployment.design)}/. Commit that folder at the same path of "
             f"your Git repository, now and after each later run."
         )
-    yield from list_step_lines(Step("", list(_describe_manual_dns(deployment))))
+    addresses = [*_describe_manual_dns(deployment), *_describe_plain_http(deployment)]
+    yield from list_step_lines(Step("", addresses))
 
 
 def _describe_addons(deployment: Deployment) -> Iterator[str]:
@@ -322,13 +323,27 @@ def _describe_manual_dns(deployment: Deployment) -> Iterator[Call | Prose]:
     """Yield the command that prints the target of a DNS record that the user must create."""
     if deployment.design.load_balancing.ingress == IngressController.NONE:
         return  # each Service gets its own load balancer
-    kubeconfig = deployment.guard.kubeconfig
-    kubectl = ("kubectl", "--kubeconfig", kubeconfig) if kubeconfig else ("kubectl",)
     for addon in deployment.addons:
         if addon.address and any(each.field == "load_balancing.dns" for each in addon.manual_steps):
             domain = get_domain(deployment.design)
             yield Prose(f"Point the DNS record *.{domain} at this load balancer:")
-            yield call_program(*kubectl, "--namespace", addon.namespace, *addon.address)
+            yield _print_address(deployment, addon)
+
+
+def _describe_plain_http(deployment: Deployment) -> Iterator[Call | Prose]:
+    """Yield the command that prints where applications without a domain are served."""
+    has_controller = deployment.design.load_balancing.ingress != IngressController.NONE
+    if has_controller and goes_without_domain(deployment.design):
+        for addon in (each for each in deployment.addons if each.address):
+            yield Prose("Without a domain, applications get unencrypted HTTP at this address:")
+            yield _print_address(deployment, addon)
+
+
+def _print_address(deployment: Deployment, addon: Addon) -> Call:
+    """Return the command that prints the DNS name of an add-on's load balancer."""
+    kubeconfig = deployment.guard.kubeconfig
+    kubectl = ("kubectl", "--kubeconfig", kubeconfig) if kubeconfig else ("kubectl",)
+    return call_program(*kubectl, "--namespace", addon.namespace, *addon.address)
 
 
 def describe_dns_change(deployment: Deployment) -> tuple[Call | Prose, ...]:

@@ -106,11 +106,12 @@ def format_lines(lines: Iterable[str | Call], indent: str = "") -> Iterator[str]
 def _list_placeholder_checks(deployment: Deployment) -> Iterator[str | Call]:
     for each in list_placeholders(deployment):
         if not each.text:
-            yield call_program("problem", f"{each.field}:", each.advice, "Then export again.")
+            report = "problem" if each.stops_scripts else "warn"
+            yield call_program(report, f"{each.title}:", each.advice, "Then export again.")
             continue
         # The brackets keep a search and replace of the placeholder from changing this pattern.
         pattern = f"[{each.text[0]}]" + each.text[1:].replace(".", "[.]")
-        yield call_program("check_placeholder", pattern, f"{each.field}:", each.advice)
+        yield call_program("check_placeholder", pattern, f"{each.title}:", each.advice)
 
 
 def _list_guard_commands(deployment: Deployment) -> Iterator[str | Call]:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Final
 
+from advisor.decisions.registry import find_decision_by_path
+from advisor.decisions.wording.field_titles import name_field
 from advisor.formats.steps.lines import Command
 
 if TYPE_CHECKING:
@@ -26,6 +28,24 @@ class Placeholder:
     text: str
     """What stands for the value, or empty if the files leave it out."""
     advice: str
+    stops_scripts: bool = True
+    """False if the assumed value can be right, so that the scripts only warn of it."""
+
+    @property
+    def title(self) -> str:
+        """The name that the wizard has for the value."""
+        return name_field(self.field) if self.field else self.text
+
+    @property
+    def title_with_id(self) -> str:
+        """The title, and the ID with which ``ask --answer`` sets the value."""
+        question = find_decision_by_path(self.field)
+        return f"{self.title} ({question.id})" if question else self.title
+
+
+def list_missing_values(placeholders: Iterable[Placeholder]) -> tuple[Placeholder, ...]:
+    """Return one placeholder for each value. An allowlist can have several examples."""
+    return tuple({each.title: each for each in placeholders}.values())
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,6 +120,11 @@ class Export:
     """Returns the lines that create the cluster, if ``header`` leaves that to ``apply.sh``."""
     unsupported_addons: tuple[str, ...] = field(default=(), compare=False)
     """The titles of the add-ons that have no known release for the Kubernetes version."""
+
+    @property
+    def missing_values(self) -> tuple[Placeholder, ...]:
+        """What the user has yet to fill in. An export with any is a draft."""
+        return list_missing_values(self.placeholders)
 
     @property
     def deployment_files(self) -> tuple[ExportFile, ...]:

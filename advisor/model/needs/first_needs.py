@@ -30,7 +30,7 @@ ENVIRONMENT: Final = FormNeed(
     FormField(
         Row(
             "Environment",
-            "By default, production and staging survive an Availability Zone (AZ) outage. "
+            "A new production or staging design survives an Availability Zone (AZ) outage. "
             "Production also keeps backups in another Region.",
         ),
         {

@@ -44,10 +44,6 @@ _MAX_FILES: Final = 8
 _DESCRIPTION: Final = ("title", "story", "sources", "notes")
 
 
-class ApplyCommand(Command):
-    """The one command that follows an export to a folder."""
-
-
 def describe_changes(update: FolderUpdate, said: Collection[str] = ()) -> Iterator[str]:
     """Yield the warning, the changed answers and their effects, as prose and ``Detail``.
 
@@ -160,7 +156,7 @@ def format_apply_command(export: Export, folder: Path, option: str) -> Command |
     """Return the command that runs the folder's ``apply.sh``, if it has one."""
     if get_folder_plan(export).lifecycle is None:
         return None
-    return ApplyCommand(f"{quote_script_path(folder / APPLY_SCRIPT)} {option}")
+    return Command(f"{quote_script_path(folder / APPLY_SCRIPT)} {option}")
 
 
 def _describe_script(export: Export, folder: Path) -> list[str]:
@@ -209,10 +205,13 @@ def format_apply_steps(
     creation = format_apply_command(update.export, folder, "--create")
     if steps := list_apply_steps(update, folder):
         yield from screen.wrap("To apply this to a running cluster:", Style.BOLD)
-    elif creation and awaits_creation(update):
+        yield from format_steps(steps, screen.wrap)
+    is_next = update.was_draft or (awaits_creation(update) and not steps)
+    if creation and is_next and not (update.export.missing_values or update.new_cluster_reasons):
+        if steps:
+            yield ""
         yield from (*screen.wrap("To create the cluster:", Style.BOLD), "")
-        steps = (creation,)
-    yield from format_steps(steps, screen.wrap)
+        yield from format_steps((creation,), screen.wrap)
 
 
 def awaits_creation(update: FolderUpdate) -> bool:

@@ -64,7 +64,7 @@ def format_outcome(result: ScenarioResult) -> str:
 
 
 def describe_scenario_changes(before: Evaluation, after: Evaluation) -> str:
-    """Return ``worse: EC2 launch outage; better: AZ degraded``, or ``same``."""
+    """Return ``worse: EC2 launch outage; better: AZ impaired``, or ``same``."""
     required = list_required_scenarios(before.design)
     worse = [c for c in map(ScenarioChange, before.scenarios, after.scenarios) if c.worse]
     better = [c for c in list_differences(before.scenarios, after.scenarios) if c.better]

@@ -15,7 +15,6 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, ClassVar, Final
 
-from textual import events
 from textual import work as in_background
 from textual.app import SystemCommand
 from textual.binding import Binding, BindingType
@@ -35,7 +34,6 @@ from advisor.tui.small_terminal import (
     MIN_ROWS,
     TOO_FLAT,
     TOO_NARROW,
-    WizardScreen,
     is_action_allowed,
 )
 from advisor.tui.unbound import declare_action
@@ -98,11 +96,15 @@ class AdvisorApp(StartingApp):
         ),
     ]
 
+    action_labels: ClassVar = {"quit": "Quit"}
+    """The footer shows Textual's Ctrl+Q while an input takes the letter."""
+
     def __init__(self, opening: WizardContext | EarlyStart) -> None:
         super().__init__(opening)
         self.work: OpenDesign | None = None
         self._autosave: Timer | None = None
         self._export_notes: Sequence[str] = ()
+        self._must_export = False
         self._input_notes: Sequence[str] = ()
         self._rollouts: list[tuple[str, list[tuple[str, ...]]]] = []
 
@@ -120,6 +122,7 @@ class AdvisorApp(StartingApp):
             if self.work is not None:
                 self.work.storage.close_keeping_recovery()
             raise self.crash
+        is_written = self._print_closing_message()
         if result.exit_code != ExitCode.OK or (target := self.opening.export_target) is None:
             return result
         if self.work is None:
@@ -127,17 +130,21 @@ class AdvisorApp(StartingApp):
                 "No design was opened, so nothing was exported.",
                 hint=f"Run `k8s-advisor --export {target} DESIGN` to export without the wizard.",
             )
-        sys.stderr.writelines(f"{note}\n" for note in self._export_notes)  # the screen is gone
-        written = self.work.storage.describe_written_folder()
-        if written and self.opening.exports_to_terminal:
-            from advisor.formats.steps.command_blocks import format_steps
-
-            sys.stderr.writelines(
-                f"{line}\n" for line in format_steps(written, lambda line: [line])
-            )
+        if is_written and self.opening.exports_to_terminal and not self._must_export:
             return result
         reference = self.work.origin if self.work.is_saved else ""
         return WizardResult(ExitCode.OK, self.work.design, reference, self.work.export_target)
+
+    def _print_closing_message(self) -> bool:
+        """Print what outlasts the screen, and return whether a folder was written."""
+        written = self.work.storage.describe_written_folder() if self.work else ()
+        lines = list(self._export_notes)
+        if written:
+            from advisor.formats.steps.command_blocks import format_steps
+
+            lines += format_steps(written, lambda line: [line])
+        sys.stderr.writelines(f"{line}\n" for line in lines)
+        return bool(written)
 
     def format_rollouts(self) -> str:
         """Return the steps that apply what was written to the files of clusters, in order."""
@@ -151,10 +158,6 @@ class AdvisorApp(StartingApp):
                 what = f"write {number} of {len(rollouts)}" if rollouts[1:] else "the written files"
                 lines += (f"To apply {what} to {name}, unless you already have:", *steps)
         return "\n".join(format_steps(lines, lambda line: [line]))
-
-    def intercept_key(self, key: events.Key) -> bool:
-        """Let the screen take a key whatever has the focus."""
-        return isinstance(self.screen, WizardScreen) and self.screen.intercept_key(key)
 
     async def run_action(
         self,
@@ -239,10 +242,14 @@ class AdvisorApp(StartingApp):
         self.action_leave()
 
     @in_background(exclusive=True, group="dialog")
-    async def action_leave(self) -> None:
-        """Quit after prompting about unsaved changes."""
+    async def action_leave(self, must_export: bool = False) -> None:
+        """Quit after prompting about unsaved changes.
+
+        With ``must_export``, ``--export`` prints the main file even if a folder was written.
+        """
         from advisor.tui.screens.files import design_files
 
+        self._must_export = must_export
         if self.work is not None and self.opening.export_target is not None:
             self._export_notes = await self.work.confirm_nodes()
         if await design_files.confirm_close(self, self.work):
@@ -265,26 +272,36 @@ class AdvisorApp(StartingApp):
 
     def _show_requested_design(self, work: OpenDesign) -> None:
         self._show_design(work)
-        self.run_worker(self._offer_newer_folder(work), group="dialog", exclusive=True)
+        self.run_worker(self._ask_about_folder(work), group="dialog", exclusive=True)
 
     async def _ask_whether_created(self, work: OpenDesign, folder: LinkedFolder) -> bool:
         from advisor.tui.screens.files.folder_questions import ask_whether_created
 
         return await ask_whether_created(self, work, folder)
 
-    async def _offer_newer_folder(self, work: OpenDesign) -> None:
-        folder = work.storage.find_folder() if work.is_saved else None
-        if folder is not None and folder.is_newer:
+    async def _ask_about_folder(self, work: OpenDesign) -> None:
+        """Ask whether an opened draft was deployed, or offer the folder that a design is behind."""
+        if work.storage.export_folder and work.design.origin.exists:
+            from advisor.tui.screens.files.folder_questions import ask_about_draft
+
+            if await ask_about_draft(self, work):
+                await self.run_action("screen.view('export')")
+        elif work.is_saved and (folder := work.storage.find_folder()) and folder.is_newer:
             from advisor.tui.screens.files.folder_questions import offer_newer_folder
 
             await offer_newer_folder(self, work, folder)
 
     def _open_new_design(self, chosen: NewDesign) -> None:
+        from advisor.decisions.patches.placeholders import lacks_subnets
         from advisor.tui.editing.open_design import OpenDesign
 
         work = OpenDesign(self, self.opening, chosen.design, saved=False, defaults=chosen.defaults)
         # The Region is already answered, so the decisions begin with the number of AZs.
         self._show_design(work, "export" if chosen.skip_to_export else "decide", "zone-count")
+        if lacks_subnets(work.design):  # only its VPC ID was typed
+            from advisor.tui.screens.decide.prompts import prompt_for_subnets
+
+            self.run_worker(prompt_for_subnets(self, work), group="dialog", exclusive=True)
 
     def _schedule_autosave(self, _: object) -> None:
         if self._autosave is None:
@@ -452,7 +469,7 @@ class AdvisorApp(StartingApp):
         """Open a design, or show an error dialog if that fails."""
         try:
             self._show_design(opened := work())
-            await self._offer_newer_folder(opened)
+            await self._ask_about_folder(opened)
             wanted = self.opening.export_tool
             if wanted is not None and opened.export_target != wanted:
                 from advisor.tui.screens.decide.tool_switch import settle_export_tool

@@ -55,7 +55,11 @@ _REMOVED_GROUPS: Final = {
 }
 _NEW_DEFAULT_KEYS: Final = frozenset({"1", "2", "3", "4", "a", "b", "d", "f", "m", "w", "x", "z"})
 """Earlier releases accepted these for other actions, so a setting wins over their default."""
-_NEWLY_BOUND: Final = frozenset(
+_EXPORT_DETAILS: Final = frozenset(
+    f"export.{name}" for name in ("more", "irreversible", "files", "addons", "report", "print")
+)
+"""On Export, these keys would hide those that the settings give to the screen around it."""
+_NEWLY_BOUND: Final = _EXPORT_DETAILS | frozenset(
     {
         "compare.pictures",
         "group.types",
@@ -201,7 +205,11 @@ def _find_key_conflicts(
         for other in commands:
             shared = set(chosen[mine.id]) & set(chosen.get(other.id, other.keys))
             shared -= _list_shareable_keys(mine) & _list_shareable_keys(other)
-            if other.id != mine.id and shared and _can_be_active_together(mine.owner, other.owner):
+            hides = other.id in _EXPORT_DETAILS and mine.id.startswith(("design.", "view.", "app."))
+            meets = (hides and shared <= set(other.keys)) or _can_be_active_together(
+                mine.owner, other.owner
+            )
+            if other.id != mine.id and shared and meets:
                 yield mine.id, other, min(shared)
 
 

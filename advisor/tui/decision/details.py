@@ -11,9 +11,8 @@ from advisor.tui.decision.consequences import (
     list_consequences,
     list_failure_causes,
 )
-from advisor.tui.decision.notable_changes import select_notable_changes
 from advisor.tui.questions.question import QuestionChoice
-from advisor.tui.rendering.theme import FRAME, MUTED
+from advisor.tui.rendering.theme import FRAME
 from advisor.tui.rendering.wrapping import (
     count_fitting_texts,
     fit_phrases,
@@ -32,7 +31,7 @@ _MAX_DETAIL_WORDS: Final = 24
 def render_option_details(
     choice: QuestionChoice, row: OptionRow | None, visible: str, size: tuple[int, int]
 ) -> list[Content]:
-    """Render the trade-off, causes and dependent changes that the ``visible`` text lacks."""
+    """Render the trade-off and the consequences that the ``visible`` text lacks."""
     width, height = size
     phrases = [*list_consequences(row, scenarios=()), *list_failure_causes(row)] if row else []
     phrases = [phrase for phrase in phrases if phrase.plain.removeprefix("▲ ") not in visible]
@@ -43,22 +42,21 @@ def render_option_details(
         unseen = [Content(sentence) for phrase, sentence in sentences if phrase not in visible]
         if choice.chosen:  # the question opens here, with only what its row has no room for
             without_rule = width, min(height, _HEIGHT_WITH_RULE - 1)
-            return _render_whole_phrases(choice.label, unseen, row, without_rule)
+            return _render_whole_phrases(choice.label, unseen, without_rule)
         # The worst consequence for this design comes before what holds for any design.
         ranked = [*filter(None, (*phrases, _shorten_detail(choice.written.detail)))]
-        return _render_whole_phrases(choice.label, [*unseen, *ranked[:1]], row, size)
+        return _render_whole_phrases(choice.label, [*unseen, *ranked[:1]], size)
     tradeoff = Content("" if choice.tradeoff in visible else choice.tradeoff)
-    changes = _render_dependent_changes(row, width) if row else []
-    if not (phrases or tradeoff or changes):
+    if not (phrases or tradeoff):
         return []
     if height < _HEIGHT_WITH_RULE:
         title = Content.styled(f"{choice.label}:", "bold")
-        first, *others = phrases or [tradeoff] if phrases or tradeoff else changes
+        first, *others = phrases or [tradeoff]
         return fit_phrases([title + " " + first, *others], width, height)
-    room = height - 1 - len(changes)
+    room = height - 1
     lines = wrap_text(tradeoff, width, room - bool(phrases)) if tradeoff else []
     lines += fit_phrases(phrases, width, room - len(lines))
-    return [_render_rule(choice.label, width), *lines, *changes]
+    return [_render_rule(choice.label, width), *lines]
 
 
 def _shorten_detail(detail: str) -> Content:
@@ -68,7 +66,7 @@ def _shorten_detail(detail: str) -> Content:
 
 
 def _render_whole_phrases(
-    title: str, phrases: list[Content], row: OptionRow | None, size: tuple[int, int]
+    title: str, phrases: list[Content], size: tuple[int, int]
 ) -> list[Content]:
     """Give each phrase its own lines, and leave those that do not fit to the help."""
     width, height = size
@@ -76,12 +74,10 @@ def _render_whole_phrases(
         named = [Content.styled(title, "bold"), *phrases]
         lines = fit_whole_phrases(named, width, height)
         return lines if lines != named[:1] else fit_whole_phrases(phrases, width, height)
-    changes = _render_dependent_changes(row, width) if row else []
-    room = height - 1 - (len(changes) if height > _HEIGHT_WITH_RULE else 0)
+    room = height - 1
     lines = []
     for phrase in phrases:
         lines += fit_whole_phrases([phrase], width, room - len(lines))
-    lines += changes
     return [_render_rule(title, width), *lines][:height] if lines else []
 
 
@@ -93,25 +89,6 @@ def render_typed_details(row: OptionRow | None, width: int, height: int) -> list
     cost = "" if row.refused else f" {row.cost_text}/month{change}"
     title = Content.assemble((f"{row.option.label}:", "bold"), cost)
     return fit_phrases([title, *list_consequences(row)], width, height)
-
-
-def _render_dependent_changes(row: OptionRow, width: int) -> list[Content]:
-    """Name the changes that fit whole on one line, those on the route first, and count the rest."""
-    before = row.baseline.design
-    changes = select_notable_changes(
-        row.dependent_changes, row.decision, before, row.design or before
-    )
-    line = Content.styled("Also changes", f"bold {MUTED}")
-    for position, change in enumerate(changes):
-        left = len(changes) - position
-        room = width - line.cell_length - (len(f" +{left} more") if left > 1 else 0)
-        text = Content.assemble((f"  {change.title}: ", MUTED), f"{change.before} → {change.after}")
-        if text.cell_length > room and position == 0:
-            text = Content.styled(f"  {change.title}", MUTED)
-        if text.cell_length > room:
-            return [line + Content.styled(f" +{left} more", MUTED)]
-        line += text
-    return [line] if changes else []
 
 
 def _render_rule(title: str, width: int) -> Content:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from textual.content import Content
 
 from advisor.tui.questions.question import AnswerStatus, WizardQuestion
 from advisor.tui.rendering.theme import MUTED, ONE_WAY, WARNING
+from advisor.tui.rendering.wrapping import fit_whole_phrases
 
 _STATUS_STYLES: Final = {
     AnswerStatus.GIVEN: "$foreground",
@@ -29,10 +31,10 @@ def render_question_title(question: WizardQuestion, place: str, width: int) -> C
     return title
 
 
-def render_answer_status(question: WizardQuestion, width: int) -> Content:
-    """Render the name that the answer has in reports, and where it comes from."""
-    if question.status is None:
-        return Content(question.title)
-    status = Content.styled(question.status.value, _STATUS_STYLES.get(question.status, MUTED))
-    named = Content(f"{question.title} · ") + status
-    return named if named.cell_length <= width else status
+def render_lower_border(question: WizardQuestion, keys: Sequence[Content], width: int) -> Content:
+    """Render where the answer comes from, and the first of the question's ``keys`` that fit."""
+    status = Content()
+    if question.status is not None:
+        status = Content.styled(question.status.value, _STATUS_STYLES.get(question.status, MUTED))
+    fitting = fit_whole_phrases(keys, width - status.cell_length - len(" · "), 1)
+    return Content(" · ").join(part for part in (status, *fitting) if part)

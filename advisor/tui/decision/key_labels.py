@@ -1,4 +1,4 @@
-"""Names the keys that only some questions have, for the footer."""
+"""Names the keys that only some questions have, for the pane's border."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from advisor.tui.questions.question import QuestionKind, WizardQuestion
 _SPACE_LABELS: Final = {
     QuestionKind.MANY: "Toggle",
     QuestionKind.POOLS: "Select",
-    QuestionKind.ENTRY: "Edit",
     QuestionKind.SUBNETS: "Edit",
 }
 _LABELS: Final = {
@@ -25,9 +24,7 @@ _LABELS: Final = {
 """The pane enables each of these actions only for the questions that have it."""
 
 
-def list_key_labels(question: WizardQuestion, *, origin: str) -> dict[str, str]:
-    """Return the labels by action. Esc returns to the tab ``origin``, if there is one."""
-    labels = _LABELS | {"leave_input": f"Back to {origin}" if origin else "Stop typing"}
-    if question.kind in _SPACE_LABELS:
-        labels["switch"] = _SPACE_LABELS[question.kind]
-    return labels
+def list_key_labels(question: WizardQuestion) -> dict[str, str]:
+    """Return the labels by action."""
+    space = _SPACE_LABELS.get(question.kind)
+    return ({"switch": space} if space else {}) | _LABELS

@@ -6,14 +6,15 @@ from typing import Final
 
 from textual.content import Content
 
+from advisor.text import format_count
 from advisor.tui.decision.details import render_option_details, render_typed_details
 from advisor.tui.decision.lead import render_lead
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import MAX_ROW_HEIGHT, OptionTable, TableLine
 from advisor.tui.decision.trade_off_table import TradeOffTable
 from advisor.tui.questions.question import QuestionKind, WizardQuestion
-from advisor.tui.rendering.theme import ERROR, WARNING
-from advisor.tui.rendering.wrapping import wrap_text
+from advisor.tui.rendering.theme import ERROR, MUTED
+from advisor.tui.rendering.wrapping import join_whole_names, wrap_text
 
 _BLANK: Final = TableLine(Content())
 _MIN_TABLE_HEIGHT: Final = 4
@@ -34,12 +35,12 @@ class DecisionLayout:
         self._question, self._previews, self._width = question, state.previews, width
         problem = Content.styled(f"✖ {state.problem}", ERROR)
         self._lead = wrap_text(problem, width, 3, indent=2) if state.problem else []
-        if state.hint:
-            self._lead += wrap_text(Content.styled(state.hint, WARNING), width, 2)
         room = height - len(self._lead) - (_MIN_TABLE_HEIGHT if question.choices else 0)
         is_low = height <= _LOW_PANE_HEIGHT
         self._lead += render_lead(question, state.previews, width, max(1, room), compact=is_low)
-        self._spare = height - len(self._lead)
+        has_room = height - len(self._lead) > _MIN_TABLE_HEIGHT
+        self._unavailable = _render_unavailable(question, width) if has_room else []
+        self._spare = height - len(self._lead) - len(self._unavailable)
         self._table_height = self._detail_height = self._gap = self._detail_gap = 0
         self._table = None
         if question.choices:
@@ -79,7 +80,7 @@ class DecisionLayout:
     def _has_details(self) -> bool:
         has_text = any(choice.tradeoff for choice in self._question.choices)
         rows = self._previews.rows.values()
-        return has_text or any(row.dependent_changes or row.caused_problems for row in rows)
+        return has_text or any(row.caused_problems for row in rows)
 
     def _take(self, lines: int) -> int:
         taken = max(0, min(lines, self._spare))
@@ -91,7 +92,7 @@ class DecisionLayout:
         is_entry = self._question.kind is QuestionKind.ENTRY
         rows = []
         if self._table is not None:
-            rows = self._table.draw(None if is_entry else state.cursor, self._table_height)
+            rows = self._table.draw(state, self._table_height)
         if not self._detail_height:
             details = []
         elif is_entry:
@@ -108,7 +109,23 @@ class DecisionLayout:
             *map(TableLine, self._lead),
             *[_BLANK] * self._gap,
             *rows,
+            *self._unavailable,
             *[_BLANK] * self._detail_gap,
             *map(TableLine, details),
             *[_BLANK] * (self._detail_height - len(details)),
         ]
+
+
+def _render_unavailable(question: WizardQuestion, width: int) -> list[TableLine]:
+    """Name the options that cannot be chosen in one line. The help says what each needs."""
+    if not question.unavailable:
+        return []
+    lead = "    Not available (see Help): "
+    names = join_whole_names([choice.label for choice in question.unavailable], width - len(lead))
+    return [
+        TableLine(
+            Content.styled(
+                lead + (names or format_count(len(question.unavailable), "option")), MUTED
+            )
+        )
+    ]

@@ -34,6 +34,7 @@ class DecisionState(NamedTuple):
     previews: Previews = Previews()
     typed: OptionRow | None = None
     """The result of the value that is being typed."""
-    hint: str = ""
     problem: str = ""
     """Why the last input was rejected."""
+    visible: frozenset[int] = frozenset()
+    """The positions of the options that were last drawn."""

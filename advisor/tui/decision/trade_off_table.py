@@ -51,13 +51,12 @@ class TradeOffTable(OptionTable):
         merits = {at: Content(c.written.good_for) for at, c in enumerate(choices) if c.written}
         good_for = Column("Good for", merits)
         costs = [*self._list_costs(), *self._list_tolerances()]
-        total, change = costs[:1], costs[1:]
         by_scenario = self._build_scenario_columns(wrap_headings=wrap_headings)
         scenarios = list(by_scenario.values())
         self._columns += self._list_setups()
         drawbacks = max(self._list_notes(at)[0].cell_length for at in merits)
-        room = self._notes_width - drawbacks - sum(column.width + GAP for column in change)
-        shown = [*change]
+        room = self._notes_width - drawbacks - sum(column.width + GAP for column in costs)
+        shown = [*costs]
 
         def add_fitting(group: Sequence[Column]) -> None:
             """In a group, a column makes sense only beside the earlier ones."""
@@ -70,10 +69,8 @@ class TradeOffTable(OptionTable):
 
         add_fitting(scenarios[:1])
         add_fitting([good_for])
-        nodes = self._list_node_columns(room - sum(column.width + GAP for column in total))
-        # Other instance types explain a change of price, so they come before the totals.
-        add_fitting([column for column in nodes if not column.is_numeric])
-        add_fitting([*total, *nodes])
+        nodes = self._list_node_columns(room)
+        add_fitting(nodes)
         add_fitting(scenarios)
         self._columns += [c for c in (*nodes, *costs, *scenarios, good_for) if c in shown]
         self._scenarios_in_notes -= {name for name, c in by_scenario.items() if c in shown}

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from textual.signal import Signal
 
+from advisor import presets
 from advisor.actions.company_defaults import (
     CompanyDefaults,
     DefaultsByEnvironment,
@@ -115,6 +116,13 @@ class DesignEdits:
         return self.session.is_saved
 
     @property
+    def is_named(self) -> bool:
+        """Whether the user has named the cluster, or confirmed a preset's or the default name."""
+        from advisor.actions.new_design import DEFAULT_NAME  # not for the first paint
+
+        return self.is_name_confirmed or self.design.name not in (DEFAULT_NAME, *presets.names())
+
+    @property
     def export_target(self) -> str:
         """The one target that the Export view and ``--export`` write for."""
         from advisor.formats.writing import targets  # not for the first paint
@@ -122,11 +130,15 @@ class DesignEdits:
         own = self.design.provisioner.tool.value
         return self.other_target or (own if own in targets() else Tool.CLOUDFORMATION.value)
 
+    @property
+    def given_tool(self) -> Tool | None:
+        """The design's tool, if the user asked for it."""
+        tool = self.design.provisioner.tool
+        return tool if tool is self._asked_tool or has_given_tool(self.design) else None
+
     def leaves_given_tool(self, after: Design) -> bool:
         """Return whether ``after`` has another tool than the one that the user asked for."""
-        tool = self.design.provisioner.tool
-        is_given = tool is self._asked_tool or has_given_tool(self.design)
-        return is_given and after.provisioner.tool is not tool
+        return self.given_tool not in (None, after.provisioner.tool)
 
     @property
     def defaults(self) -> CompanyDefaults | None:

@@ -65,8 +65,8 @@ class DesignStorage:
         self._written_folder = ("", "")
         """The target and the folder of the last export."""
         self._written_design: _WrittenDesign | None = None
-        self.is_creation_answered = False
-        """Whether the user has said, since the last export, if the cluster was created."""
+        self.uncreated_folder: Path | None = None
+        """The folder whose cluster was not created, if the user has said so since its export."""
 
     @property
     def design_file(self) -> Path | None:
@@ -127,11 +127,8 @@ class DesignStorage:
     @property
     def can_save_under_own_name(self) -> bool:
         """Whether the user has named a new cluster, and a design can be saved under that name."""
-        from advisor.tui.editing.placeholders import has_default_name  # not for the first paint
-
-        is_named = self._work.is_name_confirmed or not has_default_name(self._work.design)
         is_free = self.suggested_name() == self._work.design.name
-        return self._work.is_new and is_named and is_free and not self._read_only
+        return self._work.is_new and self._work.is_named and is_free and not self._read_only
 
     @property
     def is_named_after_file(self) -> bool:
@@ -227,7 +224,7 @@ class DesignStorage:
             return ()
         if design != self._work.design:
             return (f"The export in {folder} lacks the edits that you made after writing it.",)
-        return f"The export is in {folder}.", *steps
+        return f"Wrote {folder}/.", *steps
 
     def note_folder_export(self, folder: Path, design_data: bytes | None) -> None:
         """Record that ``folder`` was written, with ``design_data`` as its design file."""
@@ -235,7 +232,7 @@ class DesignStorage:
         if design_data is None:
             return
         self._written_design = _WrittenDesign(folder, self._work.design, design_data)
-        self.is_creation_answered = False
+        self.uncreated_folder = None
         if self.design_file and self.design_file.resolve() == (folder / DESIGN_FILE).resolve():
             self._digest = compute_digest(design_data)
         elif self._work.origin or self._get_source():

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
+from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from advisor import recommend
@@ -166,15 +168,11 @@ class OpenDesign(DesignEdits):
     @property
     def needs_name(self) -> bool:
         """Whether the cluster has a default name that is neither confirmed nor exported."""
-        from advisor.tui.editing.placeholders import has_default_name  # not for the first paint
-
-        if self.is_name_confirmed or self.storage.export_folder or cluster_exists(self.design):
-            return False
-        return has_default_name(self.design)
+        return not (self.is_named or self.storage.export_folder or cluster_exists(self.design))
 
     def find_unsettled_folder(self) -> LinkedFolder | None:
         """Return the design's exported folder, if its cluster may or may not have been created."""
-        if self.storage.is_creation_answered or cluster_exists(self.design):
+        if self.storage.uncreated_folder or cluster_exists(self.design):
             return None
         return self.storage.find_folder()
 
@@ -187,8 +185,7 @@ class OpenDesign(DesignEdits):
     async def settle_folder(self) -> bool:
         """Ask whether an exported cluster was created, and if so continue on its folder's design.
 
-        ``edit`` and ``answer`` call this. Await it before a ``commit``, ``apply`` or ``replace``,
-        unless that only prepares an export.
+        ``edit`` and ``answer`` call this. Await it before a ``commit``, ``apply`` or ``replace``.
 
         Raises:
             AdvisorError: The user has cancelled, or the folder's design cannot be evaluated.
@@ -200,8 +197,15 @@ class OpenDesign(DesignEdits):
         if is_created:
             self.continue_in_folder(folder)
             self.session.amend(update_origin(self.design, exists=True))
-        self.storage.is_creation_answered = True
+        else:
+            self.storage.uncreated_folder = folder.file.path.parent
         return is_created
+
+    def mark_uncreated(self) -> None:
+        """Free the name and the nodes of the open folder's design, until its next export."""
+        self.session.rebase(partial(update_origin, exists=False))
+        self.storage.uncreated_folder = Path(self.storage.export_folder)
+        self.changed.publish(self)
 
     def continue_in_folder(self, folder: LinkedFolder) -> None:
         """Go on as if ``folder`` had been opened. Raises ``AdvisorError``."""

@@ -140,6 +140,7 @@ class OriginalFiles:
             *services,
             opened=self._work.opened,
             digest=saved.digest if saved else None,
+            uncreated_folder=self._storage.uncreated_folder,
         )
 
     def preview_write_back(self, design: Design) -> WriteBack | None:

@@ -17,7 +17,7 @@ from advisor.scenarios import Outcome
 from advisor.text import format_count
 from advisor.tui.picture.cells import CHANGED, COUNT, SPOT_NODE, ZoneColumns
 from advisor.tui.picture.rows import Change, Dollars, Picture, Row, compute_remainder, round_cost
-from advisor.tui.picture.targets import SOFTWARE_PREFIX, VPC, ZONES, mark_target
+from advisor.tui.picture.targets import SOFTWARE_PREFIX, ZONES, mark_target
 from advisor.tui.rendering.outcomes import OUTCOME_SYMBOLS
 from advisor.tui.rendering.theme import ERROR, FAINT, MUTED
 from advisor.tui.rendering.wrapping import cut_text, join_whole_names, wrap_text
@@ -29,7 +29,6 @@ _BORDER_LINES: Final = 2
 _WIDTH_WITH_CAUSES: Final = 58
 _MAX_ZONE_WIDTH: Final = 24
 _LABEL_WIDTHS: Final = (15, 27)
-_ROUNDED: Final = " of the unrounded parts"
 _CORE_PARTS: Final = (
     model.CONTROL_PLANE,
     model.EKS,
@@ -68,9 +67,10 @@ def render_picture(picture: Picture, width: int, height: int | None = None) -> l
         chosen = set(details[: details.index(_Detail.SUBNETS)])
         return outcomes + _Layout(picture, width).draw(_select_rows(picture, chosen), chosen)
     room, chosen = height - len(outcomes), set()
-    if not picture.has_cidrs:
+    if not picture.is_detailed:
         details.remove(_Detail.NETWORK)
-    if not (picture.has_cidrs and _Layout(picture, width).has_room_for_subnets):
+        details.remove(_Detail.SERVICES)
+    if not (picture.is_detailed and _Layout(picture, width).has_room_for_subnets):
         details.remove(_Detail.SUBNETS)
     for detail in details:
         if _count_lines(picture, chosen | {detail}) <= room:
@@ -162,8 +162,8 @@ class _Layout:
         remainder = compute_remainder(self._picture, rows)
         rest = Dollars(max(0, remainder.cost), remainder.change) if others else Dollars(0, 0)
         if _Detail.NETWORK in details:
-            vpc = mark_target(Content(architecture.vpc), VPC)
-            place = mark_target(Content(architecture.region), model.REGION) + " · " + vpc
+            vpc = Content(architecture.vpc)
+            place = Content(architecture.region) + " · " + vpc
             lines.append((place if len(place) <= self._width else vpc).stylize(MUTED))
         if _Detail.MARGINS in details:
             lines.append(Content())
@@ -186,7 +186,7 @@ class _Layout:
         if _Detail.OTHER in details and others:
             lines.append(self._draw_others(others, rest))
         if _Detail.TOTAL in details:
-            lines.append(self._draw_total(adds_up=rest == remainder))
+            lines.append(self._draw_total())
         return [cut_text(line, self._width, whole=COUNT) for line in lines]
 
     def _draw_zonal_rows(self, rows: Sequence[Row], details: set[_Detail]) -> Iterator[Content]:
@@ -196,9 +196,7 @@ class _Layout:
             if _Detail.SUBNETS in details and place is not row.part.place:
                 place = row.part.place
                 if isinstance(place, SubnetRole) and place in subnets:
-                    title = mark_target(
-                        Content.styled(subnets[place].title, f"italic {FAINT}"), VPC
-                    )
+                    title = Content.styled(subnets[place].title, f"italic {FAINT}")
                     yield self._align(title, self._zones.draw_texts(subnets[place].addresses))
             yield self._draw_line(row, self._zones.draw_row(row))
             if _Detail.SPACING in details and row is not rows[-1]:
@@ -266,15 +264,13 @@ class _Layout:
         names = Content.styled(f" {listed}", FAINT)
         return self._align(Content("Other"), names) + self._draw_rest(others, rest)
 
-    def _draw_total(self, *, adds_up: bool) -> Content:
+    def _draw_total(self) -> Content:
         architecture, line = self._picture.architecture, Content("Total")
         width = self._label_width + self._middle_width
-        note = "" if adds_up or len(line) + len(_ROUNDED) > width else _ROUNDED
         if unseen := architecture.unseen:
             prefix = " excludes "
             names = join_whole_names(unseen, width - len(line) - len(prefix))
             note = f"{prefix}{names or format_count(len(unseen), 'item')}"
-        if note:
             indent = min(self._label_width, width - len(note))
             line = line.pad_right(max(0, indent - len(line))) + Content.styled(note, MUTED)
         rows = self._picture.rows

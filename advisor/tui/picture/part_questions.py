@@ -8,36 +8,18 @@ from advisor import decisions
 from advisor.decisions import Decision, Step
 from advisor.decisions.route import POOLS
 from advisor.model.design import Design
-from advisor.plan.resources import ResourceKind
 from advisor.report.architecture import model
 from advisor.report.architecture.grouping import (
-    BACKUPS_PREFIX,
     CLUSTER_PREFIX,
     NODE_GROUP_PREFIX,
     OTHER_NODE_GROUPS,
-    SERVICE_PREFIX,
 )
-from advisor.tui.picture.targets import SOFTWARE_PREFIX, VPC, ZONES
+from advisor.tui.picture.targets import SOFTWARE_PREFIX, ZONES
 from advisor.tui.questions.field_lookup import QuestionLocation
 
-_SERVICE_QUESTIONS: Final = {
-    ResourceKind.SNAPSHOT: ("volume-snapshots",),
-    ResourceKind.FILE_SYSTEM: ("efs",),
-    ResourceKind.LOG_GROUP: ("logging",),
-    ResourceKind.METRICS: ("metrics",),
-    ResourceKind.KMS_KEY: ("secrets-encryption",),
-    ResourceKind.WEB_ACL: ("waf",),
-    ResourceKind.HOSTED_ZONE: ("service-dns",),
-    ResourceKind.HEALTH_CHECK: ("region-routing",),
-    ResourceKind.QUEUE: ("interruption",),
-    ResourceKind.DATA_TRANSFER: ("east-west-traffic", "egress-traffic"),
-}
 _QUESTIONS: Final = {
     ZONES: ("zone-count",),
-    VPC: ("vpc-range",),
     CLUSTER_PREFIX: ("region-mode",),
-    BACKUPS_PREFIX: ("backup-regions",),
-    model.REGION: ("region",),
     model.INGRESS_BALANCER: ("load-balancer",),
     model.INTERNAL_BALANCER: ("clients",),
     model.API_BALANCER: ("api-scheme", "api-load-balancer"),
@@ -50,7 +32,6 @@ _QUESTIONS: Final = {
     model.VOLUMES: ("stateful-gib",),
     model.INTERFACE_ENDPOINTS: ("endpoints",),
     model.GATEWAY_ENDPOINTS: ("endpoints",),
-    **{f"{SERVICE_PREFIX}{kind.value}": names for kind, names in _SERVICE_QUESTIONS.items()},
 }
 """The IDs of the questions by a part's key or its prefix. The first that is offered counts."""
 _SOFTWARE_QUESTIONS: Final = ("cni", "ingress", "autoscaler")

@@ -94,8 +94,8 @@ class Picture(NamedTuple):
     """The main components that run in the cluster, such as the CNI."""
     subject: str = ""
     """The key of the part that stays in the picture however low it is."""
-    has_cidrs: bool = True
-    """Whether the VPC and the subnets are drawn, if there is room for them."""
+    is_detailed: bool = False
+    """Whether spare room shows the VPC, the subnets and the regional services."""
 
 
 def build_picture(architecture: Architecture, baseline: Architecture | None = None) -> Picture:

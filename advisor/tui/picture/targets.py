@@ -11,7 +11,6 @@ from textual.style import Style
 TARGET: Final = "target"
 """The entry of a style's metadata that holds the key of a part, or one of the keys below."""
 ZONES: Final = "zones"
-VPC: Final = "vpc"
 SOFTWARE_PREFIX: Final = "software:"
 
 

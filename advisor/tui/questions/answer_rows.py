@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from enum import IntEnum
 from typing import TYPE_CHECKING, Final, NamedTuple, TypeVar
 
@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 
 _T = TypeVar("_T")
 
+MORE: Final = "More"
+"""The title of the row that stands for the advanced questions."""
 _SHOWN_WITH: Final = {"zones": "zone-count"}
 """The questions off the route that a main answer stands for."""
 
@@ -35,6 +37,7 @@ class Section(NamedTuple):
 class AnswerMark(IntEnum):
     """What needs attention in a row. It shows the first that applies."""
 
+    CHANGED = -1
     MISSING = 0
     ERROR = 1
     OUTAGE = 2
@@ -151,7 +154,16 @@ def list_answer_rows(
     shown = {row.section for row in rows if row.answer and not row.is_nested}
     keys = {row.key for row in rows if row.key}
     hidden = [each for each in marks if each.section not in shown and each.question not in keys]
-    return [*rows, AnswerRow(None, "More", "Advanced questions", _select_mark(hidden))]
+    return [*rows, AnswerRow(None, MORE, "Advanced questions", _select_mark(hidden))]
+
+
+def mark_changed_rows(rows: Iterable[AnswerRow], texts: Mapping[str, str]) -> Iterator[AnswerRow]:
+    """Yield ``rows``, with the new text and a mark in those that have one of ``texts``."""
+    for row in rows:
+        if row.title in texts and not row.is_nested:
+            yield row._replace(answer=texts[row.title], mark=AnswerMark.CHANGED)
+        else:
+            yield row
 
 
 def _group_by_section(pairs: Iterable[tuple[Section, _T]]) -> defaultdict[Section, list[_T]]:

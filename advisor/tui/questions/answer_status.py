@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+from advisor.decisions.patches.placeholders import lacks_subnets, list_example_cidrs
 from advisor.model.derived_fields import has_derived_architecture, is_derived, is_field
 from advisor.model.design import is_imported
 from advisor.model.sections.infrastructure import Network
@@ -23,7 +24,6 @@ if TYPE_CHECKING:
 
 _PLANNED_CIDRS: Final = ("vpc-range", "pod-range", "pod-subnet-range", "service-range")
 _SUPPLIED_BY_USER: Final = ("api-ranges", "vpc-range", "subnets")
-_EXAMPLE_ALLOWLIST_RULE: Final = "CP-033"
 _OPEN_ENDPOINT_RULE: Final = "CP-009"
 _OPEN_ENDPOINT_LABEL: Final = "Enabled (open to any IP)"
 _DEFAULT_VPC_CIDR: Final = Network.model_fields["vpc_cidr"].default
@@ -87,9 +87,8 @@ def _find_open_status(question: str, session: Session) -> AnswerStatus | None:
     """Return the status of a value that only the user can supply, while the design lacks it."""
     design, network = session.design, session.design.network
     if question == "api-ranges":
-        rules = (finding.rule for finding in session.evaluation.findings.fired)
-        return AnswerStatus.EXAMPLE if _EXAMPLE_ALLOWLIST_RULE in rules else None
-    if not network.vpc_id or network.subnets or is_imported(design):
+        return AnswerStatus.EXAMPLE if list_example_cidrs(design) else None
+    if not lacks_subnets(design):
         return None
     if question == "vpc-range" and "network.vpc_cidr" not in design.origin.given:
         return AnswerStatus.EXAMPLE if network.vpc_cidr == _DEFAULT_VPC_CIDR else None

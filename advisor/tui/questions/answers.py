@@ -4,11 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from advisor import decisions
 from advisor.errors import AdvisorError
-from advisor.model.design import Design
 from advisor.model.documents.validation_errors import InvalidDesign
-from advisor.session import Changes
 from advisor.tui.questions.question import (
     QuestionChoice,
     QuestionKind,
@@ -25,13 +22,6 @@ def get_value_after_choice(question: WizardQuestion, choice: QuestionChoice) -> 
         for each in question.choices
         if (not each.chosen if each is choice else each.chosen)
     ]
-
-
-def build_answer_changes(question: WizardQuestion, value: Any, design: Design) -> Changes:
-    """Return the design changes that set ``value`` as the answer to ``question``."""
-    if question.decision is None:
-        return {}
-    return decisions.build_offered_answer_patch(question.decision, value, design, question.pool)
 
 
 def describe_rejection(error: AdvisorError) -> str:

@@ -51,7 +51,7 @@ class AnswerStatus(StrEnum):
     """Where an answer comes from, in the words on screen."""
 
     GIVEN = "your answer"
-    DERIVED = "follows your answers"
+    DERIVED = "chosen for you"
     ESTIMATED = "estimate"
     DEFAULT = "default"
     USER_DEFAULT = "your defaults"
@@ -89,6 +89,8 @@ class WizardQuestion:
     why: str = ""
     answer: str = ""
     choices: tuple[QuestionChoice, ...] = ()
+    unavailable: tuple[QuestionChoice, ...] = ()
+    """The options that cannot be chosen in this design."""
     decision: Decision | None = None
     pool: str | None = None
     group_actions: tuple[str, ...] = ()
@@ -109,6 +111,8 @@ class WizardQuestion:
     status: AnswerStatus | None = None
     can_follow: bool = False
     """Whether the answer is the user's, and would follow the others if it were handed back."""
+    is_skipped: bool = False
+    """Whether Enter leads past its screen. Tab and the list of answers still open it."""
 
     def parse(self, text: str, design: Design, catalog: Catalog) -> Any:
         """Return the answer that ``text`` stands for. Raises ``AdvisorError``."""
@@ -190,6 +194,8 @@ def build_question(
     """Build the view model for ``decision`` in ``design``."""
     value = decisions.get_answer(decision, design, pool)
     options = decisions.list_offered_options(decision, design, catalog, pool)
+    unavailable = [o for o in options if o.needs and o.value != value and not o.applies(design)]
+    options = tuple(option for option in options if option not in unavailable)
     kind = _select_question_kind(decision, options)
     path = get_decision_field_path(decision, pool)
     labels = (
@@ -209,6 +215,7 @@ def build_question(
         choices=_build_role_choices(design)
         if kind is QuestionKind.ROLES
         else _build_choices(decision, kind, options, value),
+        unavailable=tuple(_build_choice(option, value) for option in unavailable),
         decision=decision,
         pool=pool,
         text=format_structured_answer(decision.input, value)

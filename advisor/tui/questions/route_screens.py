@@ -3,8 +3,28 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
+from typing import Final
 
+from advisor.model.vocabulary import Tool
 from advisor.tui.questions.question import AnswerStatus, WizardQuestion
+
+_TOOLS_FOR_ONE_PLATFORM: Final = (Tool.KOPS, Tool.EKSCTL, Tool.TERRAFORM, Tool.KUBEADM)
+
+
+def mark_skipped(questions: Sequence[WizardQuestion], tool: Tool | None) -> list[WizardQuestion]:
+    """Mark the screens that have nothing to ask. ``tool`` is the one that the user asked for."""
+    skipped = {each.screen for each in questions if _skips_screen(each, tool)}
+    skipped -= {each.screen for each in questions if each.status is AnswerStatus.MISSING}
+    return [replace(each, is_skipped=each.screen in skipped) for each in questions]
+
+
+def _skips_screen(question: WizardQuestion, tool: Tool | None) -> bool:
+    if question.key == "control-plane":
+        return tool in _TOOLS_FOR_ONE_PLATFORM
+    if question.key == "api-ranges":  # Export asks for it
+        return question.status is AnswerStatus.EXAMPLE
+    return question.key == "roles" and not question.choices
 
 
 def list_screens(questions: Sequence[WizardQuestion]) -> list[range]:
@@ -30,7 +50,7 @@ def find_next_screen(questions: Sequence[WizardQuestion], position: int) -> int 
     A screen opens at an example value, which only the user can replace.
     """
     for screen in list_screens(questions):
-        if screen.start > position:
+        if screen.start > position and not questions[screen.start].is_skipped:
             examples = (at for at in screen if questions[at].status is AnswerStatus.EXAMPLE)
             return next(examples, screen.start)
     return None

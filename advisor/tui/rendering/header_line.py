@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from textual.content import Content
 
 from advisor.tui.rendering.summary import (
+    has_too_few_nodes,
     list_goal_forms,
     list_price_caveats,
     render_goal_symbol,
@@ -62,6 +63,8 @@ class HeaderFigures:
     is_preview: bool = False
     change: Sequence[str] = ()
     """The effects of the last edit, most important first."""
+    names_exclusions: bool = False
+    """Whether to say what the total leaves out, because nothing else on screen does."""
 
 
 def render_status(status: DesignStatus, width: int, tabs_width: int) -> Content:
@@ -105,8 +108,10 @@ def _iter_figure_forms(figures: HeaderFigures) -> Iterator[Content]:
     total, brief = render_total(evaluation), render_total(evaluation, "/mo")
     if figures.is_preview:
         total, brief = total.stylize(_CHANGED), brief.stylize(_CHANGED)
-        yield from (_join(Content.styled("Preview: ", _CHANGED) + total, form) for form in goals)
-    else:
+        lead = Content.styled("Preview: ", _CHANGED)
+        yield from (_join(lead + total, form) for form in goals)
+        yield from (_join(lead + brief, form) for form in (*goals, symbol))
+    elif figures.names_exclusions or has_too_few_nodes(evaluation):
         for caveat in list_price_caveats(evaluation):
             yield _join(total + " " + caveat, goals[0])
     for unit in (total, brief):

@@ -64,13 +64,14 @@ def render_price_basis(evaluation: Evaluation) -> Content:
         return Content.styled("some prices missing", WARNING)
     if bill.omitted:
         return Content.styled("some costs omitted", WARNING)
-    if _has_too_few_nodes(evaluation):
+    if has_too_few_nodes(evaluation):
         return _TOO_FEW_NODES
     basis = "at estimated rates" if bill.estimated else "at list price"
     return Content.styled(format_without_commitment(bill, format_dollars) or basis, MUTED)
 
 
-def _has_too_few_nodes(evaluation: Evaluation) -> bool:
+def has_too_few_nodes(evaluation: Evaluation) -> bool:
+    """Return whether the total prices fewer nodes than the workload needs."""
     rules = _CAPACITY_RULES
     if count_node_zones(evaluation.design) > 1:  # no number of nodes outlasts their only AZ
         rules |= {_ZONE_CAPACITY_RULE}
@@ -206,7 +207,7 @@ def render_summary_line(evaluation: Evaluation, width: int, *, with_total: bool 
 
 def list_price_caveats(evaluation: Evaluation, subject: str = "") -> list[Content]:
     """Return the wordings of what qualifies the total, longest first."""
-    if _has_too_few_nodes(evaluation):
+    if has_too_few_nodes(evaluation):
         return [_TOO_FEW_NODES]
     exclusions = format_exclusions(evaluation.bill)
     texts = (exclusions, "excluding some costs") if exclusions else ()
@@ -264,6 +265,7 @@ def render_summary(
     height: int,
     *,
     with_findings: bool = True,
+    with_exclusions: bool = True,
 ) -> list[Content]:
     """Render the cost and requirements, then as many scenarios and findings as fit."""
     total, basis = render_total(evaluation), render_price_basis(evaluation)
@@ -273,7 +275,7 @@ def render_summary(
     if len(lines) + len(requirements) > height:
         return [lines[0], *_abbreviate_requirements(evaluation, width, height - 1)]
     exclusions = format_exclusions(evaluation.bill)
-    if exclusions and len(lines) + len(requirements) < height:
+    if with_exclusions and exclusions and len(lines) + len(requirements) < height:
         lines.insert(1, Content.styled(exclusions, MUTED))
     lines += requirements
     sections = (_render_scenarios, _render_findings) if with_findings else (_render_scenarios,)

@@ -11,7 +11,6 @@ from textual import events
 from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.content import Content
 
 from advisor import decisions
 from advisor.decisions import Step
@@ -40,7 +39,6 @@ from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.answer_list import ANSWERS_OPEN
 from advisor.tui.widgets.frame import VIEW_KEYS, VIEWS, DesignHeader
 from advisor.tui.widgets.question_pane import QuestionPane
-from advisor.tui.widgets.tab_digits import TabDigits
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
@@ -75,20 +73,20 @@ class DesignScreen(WizardScreen[None]):
             for view, title in VIEWS.items()
         ),
         Binding("escape", "back", "Back", show=False, key_display="Esc", id="view.back"),
-        Binding("left", "answers", "Answers", id="design.steps"),
+        Binding("left", "answers", "Answers", show=False, id="design.steps"),
         Binding("left_square_bracket", "step(-1)", "Previous step", show=False, id="step.previous"),
         Binding("right_square_bracket", "step(1)", "Next step", show=False, id="step.next"),
         Binding("m", "more", "Show more or fewer questions", show=False, id="design.more"),
         Binding("a", "scenarios", "All scenarios", show=False, id="design.scenarios"),
         Binding("f", "fit_budget", "Fit the budget again", show=False, id="design.fit_budget"),
+        Binding("slash", "find", "Find", key_display="/", id="design.find"),
         Binding("u", "undo", "Undo", id="design.undo"),
         Binding("r", "redo", "Redo", show=False, id="design.redo"),
-        Binding("w", "write", "Write", id="export.write"),
-        Binding("s", "app.save", "Save", id="design.save"),
-        Binding("d", "app.duplicate", "Duplicate", id="design.duplicate"),
+        Binding("w", "write", "Write", show=False, id="export.write"),
+        Binding("s", "store('save')", "Save", id="design.save"),
+        Binding("d", "store('duplicate')", "Duplicate", show=False, id="design.duplicate"),
         Binding("c", "app.compare", "Compare", id="design.compare"),
         Binding("o", "app.home", "Open another design", show=False, id="design.home"),
-        Binding("slash", "find", "Find", key_display="/", id="design.find"),
         Binding("question_mark", "explain", "Help", id="design.help"),
         Binding("q", "app.leave", "Quit", id="design.quit"),
         declare_action("add_group", "Add a node group (general, Spot, GPU)", "design.add_group"),
@@ -120,7 +118,6 @@ class DesignScreen(WizardScreen[None]):
         self._timer: Handle | None = None
         self._drawn_at = 0.0
         self._can_resize = False
-        self._tab_digits = TabDigits()
         self._counted: messages.ProblemsCounted | None = None
         self._position: tuple[Path, dict[str, str]] | None = None
         self._header = DesignHeader(HeaderFigures(self.shown))
@@ -170,10 +167,7 @@ class DesignScreen(WizardScreen[None]):
             else {}
         )
         self._draw(self.look.restore_position(record) or None)
-        if record:  # the user has not chosen to type here, so the keys stay commands
-            self.set_focus(self._pane)
-        else:
-            self._decide.take_focus()
+        self._decide.take_focus()
         if (view := record.get("view", DECIDE)) in VIEWS and view != DECIDE:
             self.action_view(view)
 
@@ -198,6 +192,11 @@ class DesignScreen(WizardScreen[None]):
     def on_unmount(self) -> None:
         """Remember the position under the name that the design got while quitting."""
         self._remember_position()
+
+    async def action_store(self, action: str) -> None:
+        """Save or duplicate. A preview ends first, so that the total is the one that is stored."""
+        self._pane.move_to_answer()
+        await self.app.run_action(action)
 
     def on_screen_resume(self, event: events.ScreenResume) -> None:
         """Skip the redundant style refresh before the first layout."""
@@ -224,7 +223,9 @@ class DesignScreen(WizardScreen[None]):
         """The keys that the footer shows only at times, such as that of the next tab."""
         views = list(VIEWS)
         following = views[(views.index(self.look.view) + 1) % len(views)]
-        labels = {f"view('{following}')": VIEWS[following], "app.home": "Designs"}
+        labels = {f"view('{following}')": VIEWS[following]}
+        if self.work.cluster:
+            labels["write"] = "Write"
         if self._picture and self._picture.has_failure:
             labels["back"] = "Restore AZ"
         elif self._pane.origin:
@@ -235,15 +236,18 @@ class DesignScreen(WizardScreen[None]):
         return labels
 
     def list_minor_keys(self) -> tuple[str, ...]:
-        """An opened cluster is written to its files, and a design is saved."""
-        minor, major = "export.write", "design.save"
-        if self.work.cluster or self.look.view == _EXPORT:
-            minor, major = major, minor
-        rarely = ("design.quit", "design.home", "design.scenarios", minor, "question.previous")
-        sometimes = ("design.duplicate", "design.compare", "question.fail_zone")
-        usual = ("design.undo", "design.find")
-        often = (*usual, major) if self.work.cluster else (major, *usual)
-        return (*rarely, *sometimes, *often, "design.steps")
+        """An opened cluster is written to its files, so Save matters less than for a design."""
+        tabs = (f"view.{view}" for view in VIEWS)
+        save = ("design.save",) if self.work.cluster else ()
+        return (
+            *save,
+            "design.scenarios",
+            "design.compare",
+            "question.fail_zone",
+            *tabs,
+            "design.find",
+            "design.undo",
+        )
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Return True to enable an action, False to hide it or None to show it disabled."""
@@ -298,15 +302,6 @@ class DesignScreen(WizardScreen[None]):
         active = self.active_bindings.get(key.key)
         return active is None or not active.binding.action.startswith("view(")
 
-    def intercept_key(self, key: events.Key) -> bool:
-        """Return to a text question if the digits that left it turn out to start its answer."""
-        text = self._tab_digits.add_key(key.character, key.time)
-        if not text or is_terminal_too_small(self):
-            return False
-        self.action_view(DECIDE)
-        self._pane.start_typing(text)
-        return True
-
     def _show_change(self) -> None:
         self._timer = None
         self._drawn_at = monotonic()
@@ -349,7 +344,11 @@ class DesignScreen(WizardScreen[None]):
         if self._counted and (self._counted.evaluation is self.shown or self._problems):
             counts = render_problem_counts(self._counted.problems)
         self._header.show(status, self.look.view, {_PROBLEMS: counts})
-        self._header.show_figures(HeaderFigures(self.shown, change=self.look.change))
+        # The other tabs name what the total excludes beside its parts.
+        is_alone = self.look.view == _EXPORT
+        self._header.show_figures(
+            HeaderFigures(self.shown, change=self.look.change, names_exclusions=is_alone)
+        )
 
     def on_problems_counted(self, event: messages.ProblemsCounted) -> None:
         """Show the number of problems in their tab."""
@@ -387,7 +386,8 @@ class DesignScreen(WizardScreen[None]):
             self._draw()
         else:
             self._open_location(found)
-            self.set_focus(self._pane)  # an input would take the next undo as text
+            if (question := self._pane.current) and question.is_text and not question.is_address:
+                self.set_focus(self._pane)  # the input would take the next undo as text
         self._pane.move_to_answer()
 
     def _notify_history_change(self, label: str, what: str) -> None:
@@ -485,7 +485,7 @@ class DesignScreen(WizardScreen[None]):
             decision.wizard_step,
             f"{decision_id}@{group.name}" if decision.pool and group else decision_id,
         )
-        self._pane.choose_question()
+        self._pane.take_focus()
 
     def jump(self, path: str) -> None:
         """Open the question that sets the field ``path``, or offer the editor if there is none."""
@@ -507,7 +507,7 @@ class DesignScreen(WizardScreen[None]):
     def _open_location(self, found: QuestionLocation) -> None:
         self.look.sight = self.look.sight._replace(pool=found.pool or self.look.sight.pool)
         self.go_to(found.step, found.key)
-        self._pane.choose_question()
+        self._pane.take_focus()
 
     def on_jump_wanted(self, event: messages.JumpWanted) -> None:
         """Open the question that decides a field, as a detour from the current tab."""
@@ -547,7 +547,6 @@ class DesignScreen(WizardScreen[None]):
                 self.open_question(item.question.key)  # it shares its field with the AZ list
             elif item.path:
                 self.jump(item.path)
-            self._pane.is_found = item.question is not None
 
         keys = self.app.get_system_commands(self)
         index = build_search_index(
@@ -565,7 +564,7 @@ class DesignScreen(WizardScreen[None]):
         self.go_to(row.section.step, row.key or self._decide.find_first_key(row.section))
         if event.enter:
             self.remove_class(ANSWERS_OPEN)
-            self._pane.choose_question()
+            self._pane.take_focus()
 
     def on_step_left(self, event: messages.StepLeft) -> None:
         """Continue to the first question of the next step, or the last of the previous one."""
@@ -573,18 +572,21 @@ class DesignScreen(WizardScreen[None]):
         before = self.look.step
         if event.direction > 0:
             self.views.preload_export()
-        self.action_step(event.direction)
+        self.action_step(event.direction, skips=event.skips)
         if event.direction < 0 and self.look.step != before:
             self._pane.action_edge(1)
 
-    def action_step(self, direction: int) -> None:
+    def action_step(self, direction: int, *, skips: bool = False) -> None:
         """Go to the next or previous step that has questions, or to Export after the last."""
         asked = list_route_steps(self.work.design, self.look.sight)
         position = STEP_ORDER.index(self.look.step) + direction
         while 0 <= position < len(STEP_ORDER):
-            if STEP_ORDER[position] in asked and self._has_questions(STEP_ORDER[position]):
-                self.go_to(STEP_ORDER[position])
-                return
+            step = STEP_ORDER[position]
+            if step in asked and self._has_questions(step):
+                key = self._decide.find_first_stop(step) if skips else ""
+                if key is not None:
+                    self.go_to(step, key)
+                    return
             position += direction
         if direction > 0:
             self.action_view(_EXPORT)
@@ -600,10 +602,7 @@ class DesignScreen(WizardScreen[None]):
 
     def action_view(self, view: str) -> None:
         """Show another view of the design."""
-        if self.look.view == DECIDE and self._pane.is_offering_input:
-            self._tab_digits.record_leaving_input()
         self.look.view, self._pane.origin = view, ""
-        self._pane.offer_input()
         self._draw()
         self.call_after_refresh(self.take_focus)  # a view that is new has no list to focus yet
 
@@ -611,6 +610,7 @@ class DesignScreen(WizardScreen[None]):
         """End a simulated failure. Or else, go from a question to its origin, or to Design."""
         if self._picture and self._picture.has_failure:
             self._picture.restore_zones()
+            self.refresh_bindings()
         elif self.look.view == DECIDE:
             self.action_return()
         else:
@@ -625,6 +625,7 @@ class DesignScreen(WizardScreen[None]):
         """Fail the next AZ in the picture."""
         if self._picture:
             self._picture.fail_next_zone()
+            self.refresh_bindings()
 
     def take_focus(self) -> None:
         """Focus the current view."""
@@ -680,8 +681,6 @@ class DesignScreen(WizardScreen[None]):
             topic = "Export", render_export_help()
         elif self.look.view == DECIDE and (question := self._pane.current):
             text = render_question_help(question, self._pane.state.previews)
-            if effects := self._pane.effect_phrases:
-                text = Content("\n").join((*effects, Content(), text))
             topic = question.title, text + "\n\n" + render_mark_legend()
         is_hidden = is_terminal_too_small(self)
         self.app.push_screen(build_help_dialog(self, None if is_hidden else topic))

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 _CHOICES: Final = (
     DialogChoice("production", "p", "Production   An outage is a problem, and all rules apply"),
-    DialogChoice("staging", "s", "Staging      Surviving an outage is optional"),
+    DialogChoice("staging", "s", "Staging      An outage is accepted, unlike in a new design"),
     DialogChoice("development", "d", "Development  Cost comes before availability"),
 )
 

@@ -47,7 +47,8 @@ class FindScreen(FilterDialog[SearchItem]):
 
     def fill(self, text: str) -> None:
         """Rank the results for ``text``."""
-        found = put_actionable_first(self._index.search(text, is_typing=True))
+        matches = self._index.search(text, is_typing=True)
+        found = put_actionable_first(item for item in matches if item.needed_text in text.upper())
         width = max(30, self.list.scrollable_content_region.width - 2)
         self._shown = {str(position): item for position, item in enumerate(found[:_MOST])}
         options: list[Option] = []

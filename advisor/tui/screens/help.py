@@ -20,7 +20,6 @@ from advisor.tui.rendering.theme import (
     CHOSEN,
     KEY,
     MUTED,
-    ONE_WAY,
     OPEN,
     RECOMMENDED,
     SUCCESS,
@@ -32,21 +31,16 @@ from advisor.tui.unbound import has_key
 from advisor.tui.widgets.answer_list import MARK_SYMBOLS
 
 _EXPORT_SYMBOLS: Final = {
-    "→": "An action, which Enter runs",
-    "+ -": "A closed or open section. Use Enter, Space or a click.",
     "✖": "An error, or what the tool or AWS would reject",
-    "!": "A requirement that the design misses",
     "▲": "A warning",
-    "✎": "An example value to replace",
-    "☐": "A step that the files leave to you",
-    "≈": "A setting that the tool can only approximate",
-    ONE_WAY: "An answer that a running cluster cannot change",
+    "✎": "A value that only you can fill in",
     RECOMMENDED: "The recommendation",
     f"{CHOSEN} {OPEN}": "The chosen tool, and the others",
     f"{TICKED} {UNTICKED}": "An add-on that is installed, or left out",
     "$5+, usage": "Dollars per month, with charges that have no price",
 }
 _ANSWER_MARKS: Final = {
+    AnswerMark.CHANGED: "Changed by the highlighted option, or by your last edit",
     AnswerMark.MISSING: "A value that only you can fill in",
     AnswerMark.ERROR: "An error, which Problems explains",
     AnswerMark.OUTAGE: "An outage risk",
@@ -100,6 +94,8 @@ def render_question_help(question: WizardQuestion, previews: Previews) -> Conten
     if question.kind is not QuestionKind.LIST:
         for position, choice in enumerate(question.choices):
             parts += ["\n", _render_option_help(choice, previews.rows.get(position)), "\n"]
+    for choice in question.unavailable:
+        parts += ["\n", (choice.label, "bold"), f" needs {choice.needs}.\n"]
     if question.range:
         parts += ["\n", ("Allowed values: ", MUTED), question.range, "\n"]
     parts += ["\n", ("Current value: ", MUTED), question.answer]

@@ -41,7 +41,6 @@ from advisor.tui.screens.dialogs import (
 )
 from advisor.tui.screens.vpc_sources import VpcFiles, VpcLookup, VpcPaste, Vpcs
 
-_TYPE: Final = DialogChoice("type", "t", "Type a CIDR or a VPC ID")
 _PASTE: Final = DialogChoice("paste", "p", "Paste AWS CLI output")
 _SOURCES: Final = (
     DialogChoice("files", "f", "Read saved AWS CLI output from files"),
@@ -54,10 +53,14 @@ _WIDE_FROM: Final = 116
 
 
 class TypedVpc(NamedTuple):
-    """The CIDR and the ID that were typed so far, and what takes the new ones."""
+    """A way to type a VPC, which is offered before the ways to read one."""
 
-    text: str
-    accept: Callable[[str], object]
+    title: str
+    label: str
+    ask: Callable[[], Awaitable[bool]]
+    """Returns False if the user goes back."""
+    vpc_id: str = ""
+    """If this is among the VPCs that are read, the user need not choose it again."""
 
 
 async def prompt_for_vpc(
@@ -69,9 +72,10 @@ async def prompt_for_vpc(
 ) -> bool:
     """Pass the VPC that was read to ``accept``, which can reject it. Return whether it took one.
 
-    With ``typed``, the user can type a CIDR or an ID instead.
+    With ``typed``, the user can type the values instead.
     """
     vpcs = await _read_vpcs(app, region, catalog, typed)
+    vpcs = tuple(vpc for vpc in vpcs if typed and vpc.id == typed.vpc_id) or vpcs
     if len(vpcs) == 1:
         return await app.push_screen_wait(SubnetChoice(vpcs[0], catalog, accept)) is True
     while vpcs and (vpc := await app.push_screen_wait(VpcChoice(vpcs))):
@@ -84,7 +88,7 @@ async def _read_vpcs(app: App[Any], region: str, catalog: Catalog, typed: TypedV
     # In a browser, the files and the credentials would be the server's.
     sources = [_PASTE] if is_served_to_browser() else [*_SOURCES]
     if typed:
-        sources.insert(0, _TYPE)
+        sources.insert(0, DialogChoice("type", "t", typed.label))
     if sources == [_PASTE]:
         return await app.push_screen_wait(VpcPaste()) or ()
     dialogs: dict[str, Callable[[], Dialog[Vpcs]]] = {
@@ -92,19 +96,19 @@ async def _read_vpcs(app: App[Any], region: str, catalog: Catalog, typed: TypedV
         "paste": VpcPaste,
         "account": lambda: VpcLookup(region, catalog),
     }
-    title = "Use your CIDR or an existing VPC" if typed else "Read an existing VPC"
+    title = typed.title if typed else "Read an existing VPC"
     text = "If you use an existing VPC, the design adopts its Region, CIDRs and routes."
     while source := await app.push_screen_wait(Ask(title, text, sources)):
         if source in dialogs:
             if vpcs := await app.push_screen_wait(dialogs[source]()):
                 return vpcs
-        elif typed and (entered := await app.push_screen_wait(_build_cidr_dialog(typed.text))):
-            typed.accept(entered)
+        elif typed and await typed.ask():
             break
     return ()
 
 
-def _build_cidr_dialog(value: str) -> AskLine:
+def build_cidr_dialog(value: str) -> AskLine:
+    """Build the dialog that takes the CIDR or the ID of a VPC."""
     text = (
         "Enter the CIDR that you were allocated, such as 10.42.0.0/20. The export creates a VPC "
         "with it. For an existing VPC, enter its ID, or its CIDR and ID with a space between them."

@@ -23,6 +23,7 @@ from advisor.tui.rendering.theme import CURSOR, KEY, MUTED, WARNING
 from advisor.tui.rendering.wrapping import wrap_text
 
 MARK_SYMBOLS: Final[Mapping[AnswerMark, tuple[str, str]]] = {
+    AnswerMark.CHANGED: ("→", "bold $text-secondary"),
     AnswerMark.MISSING: ("✎", WARNING),
     AnswerMark.ERROR: PROBLEM_SYMBOLS[ProblemKind.ERROR],
     AnswerMark.OUTAGE: PROBLEM_SYMBOLS[ProblemKind.OUTAGE],
@@ -146,6 +147,8 @@ def render_answer_row(row: AnswerRow, width: int) -> Content:
     answer = Content.styled(row.answer, "" if row.section else MUTED)
     if row.mark is AnswerMark.MISSING:
         answer = Content.styled("fill in", WARNING)
+    elif row.mark is AnswerMark.CHANGED:
+        answer = Content.styled(row.answer, "$text-secondary")
     if row.is_nested or title.cell_length >= _TITLE_WIDTH:
         marked = answer if row.mark is None else symbol + " " + answer
         return _render_long_title(title, marked.rstrip(), width)

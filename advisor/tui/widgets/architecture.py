@@ -34,8 +34,15 @@ class ArchitecturePicture(LinesWidget):
 
     DEFAULT_CSS = "ArchitecturePicture { height: auto; width: 1fr; }"
 
-    def __init__(self, *, id: str | None = None, classes: str | None = None) -> None:  # noqa: A002
+    def __init__(
+        self,
+        *,
+        id: str | None = None,  # noqa: A002
+        classes: str | None = None,
+        is_detailed: bool = False,
+    ) -> None:
         super().__init__(id=id, classes=classes)
+        self._is_detailed = is_detailed
         self._picture: Picture | None = None
         self._recent: deque[tuple[Picture, Size, list[Content]]] = deque(maxlen=_KEPT_LAYOUTS)
 
@@ -48,12 +55,10 @@ class ArchitecturePicture(LinesWidget):
         architecture: Architecture,
         baseline: Architecture | None = None,
         subject: str = "",
-        *,
-        with_cidrs: bool = True,
     ) -> None:
         """Draw an architecture, which may be marked with a failure. ``subject`` is a part's key."""
         picture = build_picture(architecture, baseline)
-        picture = picture._replace(subject=subject, has_cidrs=with_cidrs)
+        picture = picture._replace(subject=subject, is_detailed=self._is_detailed)
         if picture != self._picture:
             self._picture = picture
             self.redraw()

@@ -9,6 +9,8 @@ from decimal import Decimal
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
+from textual.app import ComposeResult
+from textual.containers import Vertical
 from textual.content import Content
 
 from advisor.catalog import ProvenanceKind
@@ -35,8 +37,9 @@ from advisor.tui.picture.rows import Row
 from advisor.tui.rendering.summary import align_right, misses_budget_at_high_spot_prices
 from advisor.tui.rendering.theme import CURSOR, MUTED, WARNING
 from advisor.tui.rendering.wrapping import wrap_text
-from advisor.tui.widgets.architecture import describe_for_pane
+from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
 from advisor.tui.widgets.row_page import PageRow, RowPage, build_heading
+from advisor.tui.widgets.summary import SummaryPane
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
@@ -58,7 +61,9 @@ class CostView(RowPage):
     SCOPED_CSS = False
     DEFAULT_CSS = """
     #bill .page-rows { width: 50%; }
-    #bill .page-results #requirements { display: none; }
+    #bill .page-results #requirements { display: none; height: 10; }
+    #bill ArchitecturePicture { height: 1fr; }
+    #bill .page-about { height: 9; }
     .-high #bill .page-about { height: 11; }
     /* The picture repeats the figures, so the names of the line items get its room. */
     .-narrow #bill .page-rows, .-wide #bill .page-rows { width: 62%; }
@@ -67,20 +72,22 @@ class CostView(RowPage):
     """
 
     def __init__(self, evaluation: Evaluation, opening: WizardContext) -> None:
-        super().__init__("bill", evaluation)
+        super().__init__("bill")
+        self._picture = ArchitecturePicture(classes="pane", is_detailed=True)
+        self._picture.border_title = "Architecture"
+        self._summary = SummaryPane(evaluation, with_exclusions=False)
         self._opening = opening
 
-    @property
-    def action_labels(self) -> dict[str, str]:
-        """The key that the footer shows while the text about the row continues."""
-        return {"read(1)": "More"} if self._about.has_more else {}
+    def compose_below_text(self) -> ComposeResult:
+        """Create the picture and the requirements."""
+        yield Vertical(self._picture, self._summary, classes="page-results")
 
     def show(self, evaluation: Evaluation) -> None:
         """List the cost of ``evaluation``."""
         rows = [*self._iter_total_rows(evaluation), *iter_cost_rows(evaluation, self._jump)]
-        self.show_rows(
-            Content.assemble("Cost", (" · $/month", f"not bold {MUTED}")), rows, evaluation
-        )
+        self.show_rows(Content.assemble("Cost", (" · $/month", f"not bold {MUTED}")), rows)
+        self._picture.show(evaluation)
+        self._summary.show(evaluation)
 
     def _iter_total_rows(self, evaluation: Evaluation) -> Iterator[PageRow]:
         bill, opening = evaluation.bill, self._opening

@@ -23,7 +23,7 @@ class ReadingList(OptionList):
     This lets mouse users read a row's details before navigating away.
     """
 
-    folds: Collection[int] = ()
+    switches: Collection[int] = ()
     """The positions of the rows that lead nowhere else, which the first click selects."""
 
     def on_resize(self) -> None:
@@ -33,7 +33,7 @@ class ReadingList(OptionList):
     def on_click(self, event: events.Click) -> None:
         """Highlight the clicked row instead of selecting it, unless it is already highlighted."""
         line = event.style.meta.get("option")
-        if line is None or line == self.highlighted or line in self.folds:
+        if line is None or line == self.highlighted or line in self.switches:
             return
         event.prevent_default()
         if not self.get_option_at_index(line).disabled:

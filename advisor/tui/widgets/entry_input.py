@@ -10,11 +10,11 @@ from textual.widgets import Input
 
 from advisor.tui.messages import TextEntered, Typing
 from advisor.tui.questions.question import WizardQuestion
-from advisor.tui.widgets.tab_digits import list_leaving_digits
+from advisor.tui.widgets.form import is_command_letter
 
 _NAVIGATION_KEYS: Final = frozenset("[]?/")
 """No answer starts with one of these, so they keep their commands until the user types."""
-_ROUTE_KEYS: Final = frozenset("cdmosuwyz")
+_ROUTE_KEYS: Final = frozenset("cdmoqrsuwyz")
 """No CIDR or ID starts with one of these."""
 
 
@@ -30,28 +30,6 @@ class EntryInput(Input):
         self.question = question
         self._submitted = question.text
         self._was_untouched = True
-        self._is_chosen = False
-        """Whether the user has asked for this question, as opposed to being led to it."""
-
-    @property
-    def is_offered(self) -> bool:
-        """Whether nothing shows yet that the user wants to type here."""
-        return self._is_untouched and not self._is_chosen
-
-    def set_chosen(self, is_chosen: bool) -> None:
-        """Record whether the user has asked for this question."""
-        if is_chosen != self._is_chosen:
-            self._is_chosen = is_chosen
-            self.refresh_bindings()
-
-    def _is_tab_key(self, character: str | None) -> bool:
-        """Return whether ``character`` is a digit that opens another tab from here."""
-        own_keys = getattr(self.app, "own_keys", {})
-        return self.is_offered and character in list_leaving_digits(own_keys)
-
-    def on_mouse_down(self) -> None:
-        """A click chooses the question."""
-        self.set_chosen(True)
 
     def show(self, question: WizardQuestion) -> None:
         """Show the answer to ``question``, but keep what the user has typed for it."""
@@ -88,7 +66,7 @@ class EntryInput(Input):
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Left leads to the list of answers, until the user starts to answer."""
-        return not (action == "cursor_left" and self.is_offered)
+        return not (action == "cursor_left" and self._is_untouched)
 
     def on_mount(self) -> None:
         """Keep the footer to the keys that are still commands."""
@@ -104,9 +82,7 @@ class EntryInput(Input):
         return self.value == self.question.text and self.selected_text == self.value
 
     def _is_command(self, character: str | None) -> bool:
-        if self._is_tab_key(character) or (character == " " and self.is_offered):
-            return True
-        is_letter = self.question.number and (character or "").isalpha()
+        is_letter = self.question.number and is_command_letter(character)
         opens_vpc = self.question.can_read_vpc and character == "b"
         is_route_key = self.question.is_address and character in _ROUTE_KEYS
         is_key = is_letter or opens_vpc or is_route_key or character in _NAVIGATION_KEYS

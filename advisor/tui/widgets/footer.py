@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from textual.binding import ActiveBinding, Binding
     from textual.screen import Screen
 
-MAX_KEYS: Final = 11
+MAX_KEYS: Final = 8
 """This includes the key of the button. The help lists all keys."""
 
 _ENTER_ACTIONS: Final = (
@@ -31,9 +31,15 @@ _ENTER_ACTIONS: Final = (
     "start.open",
 )
 """These stay on the button if the settings give them another key."""
-_FALLBACK_ACTIONS: Final = ("compare.open", "export.write", "compare.back", "view.back")
+_FALLBACK_ACTIONS: Final = (
+    "compare.open",
+    "export.close",
+    "export.write",
+    "compare.back",
+    "view.back",
+)
 """Where Enter does nothing, the button has the first of these that is active."""
-_HELP_ACTIONS: Final = ("explain", "app.keys")
+_KEPT_ACTIONS: Final = ("explain", "app.keys", "app.leave", "quit")
 _GAP: Final = "  "
 _MIN_BUTTON_WIDTH: Final = 14
 
@@ -92,14 +98,14 @@ class Footer(Widget):
         ]
         main = self._find_main_action(active)
         button_width = self._draw_button(main)
-        by_action: dict[str, _Hint] = {}
+        by_label: dict[str, _Hint] = {}
         for each in active:
             is_on_button = main is not None and (
                 each.binding.action == main.action or each.binding.description == main.description
             )
             if each.binding.show and not is_on_button:
-                by_action.setdefault(each.binding.action, self._render_hint(each))
-        hints = self._select_hints([*by_action.values()], self.size.width - button_width - 1)
+                by_label.setdefault(each.binding.description, self._render_hint(each))
+        hints = self._select_hints([*by_label.values()], self.size.width - button_width - 1)
         before, self._hints = self._hints, hints
         if not _join_hints(hints).is_same(_join_hints(before)):
             self.refresh()
@@ -139,9 +145,9 @@ class Footer(Widget):
         )
 
     def _select_hints(self, hints: list[_Hint], width: int) -> list[_Hint]:
-        """Leave out the minor keys, and then the last ones except help, until the rest fit."""
+        """Leave out the minor keys and then the last ones until all fit. Help and Quit stay."""
         ranks = {name: rank for rank, name in enumerate(self._list_minor_keys())}
-        optional = [hint for hint in reversed(hints) if hint.binding.action not in _HELP_ACTIONS]
+        optional = [hint for hint in reversed(hints) if hint.binding.action not in _KEPT_ACTIONS]
         for hint in sorted(optional, key=lambda hint: ranks.get(hint.binding.id or "", len(ranks))):
             if len(hints) < MAX_KEYS and _join_hints(hints).cell_length <= width:
                 break
@@ -166,6 +172,21 @@ class Footer(Widget):
                 self.app.simulate_key(binding.key)
                 return
             column -= text.cell_length + len(_GAP)
+
+
+def map_keys_by_action(screen: Screen[Any]) -> dict[str, Binding]:
+    """Return the first binding with a key for each action that works now."""
+    active = reversed(screen.active_bindings.values())
+    return {
+        each.binding.action: each.binding
+        for each in active
+        if each.enabled and has_key(each.binding)
+    }
+
+
+def render_key_link(key: str, label: str, action: str) -> Content:
+    """Render a key outside the footer. A click on it runs ``action``."""
+    return Content.assemble((key, "bold $text-primary"), f" {label}").stylize(f"@click={action}")
 
 
 def _apply_label(active: ActiveBinding, label: str | None) -> ActiveBinding:

@@ -77,7 +77,7 @@ class CheckField(Checkbox, inherit_bindings=False):
     """Yes or no, shown without color too. Space toggles it; Enter belongs to the form."""
 
     BINDINGS: ClassVar[list[BindingType]] = [
-        Binding("space", "toggle_button", "Tick", id="form.tick"),
+        Binding("space", "toggle_button", "Tick", key_display="Space", id="form.tick"),
         Binding("right", "other_box(1)", "Other box", key_display="←→", id="form.other_box"),
         Binding("left", "other_box(-1)", "Previous box", show=False, id="form.previous_box"),
     ]
@@ -95,6 +95,10 @@ class CheckField(Checkbox, inherit_bindings=False):
     def read(self) -> bool:
         """Return whether the box is ticked."""
         return self.value
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        """A box that stands alone has no other to go to."""
+        return action != "other_box" or isinstance(self.parent, FormRow)
 
     def action_other_box(self, direction: int) -> None:
         """Focus the next or the previous box of the row."""

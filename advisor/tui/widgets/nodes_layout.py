@@ -10,6 +10,7 @@ from advisor.model.design import cluster_exists
 from advisor.recommend.type_comparison import TypeOption
 from advisor.sizing.node_split import PodBasis
 from advisor.text import format_usd, format_whole_dollars
+from advisor.tui.decision.scrolling import find_visible_rows
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import TableLine
 from advisor.tui.nodes import wording
@@ -52,7 +53,7 @@ class NodesLayout:
             shown = self._question.groups[self._shown] if self._question.groups else None
             text = wording.explain_missing_node(shown, self._question.evaluation.design)
             lines = wrap_text(Content(text), width, _NOTE_LINES)
-            rows = self._draw_rows(self._groups, group, cursor, self._height - len(lines) - 1)
+            rows = self._draw_rows(self._groups, group, state, self._height - len(lines) - 1)
             return [*rows, _BLANK, *map(TableLine, lines)]
         current = next(at for at, option in self._options.items() if option.is_current)
         position = cursor if cursor in self._options else current
@@ -64,8 +65,8 @@ class NodesLayout:
         if room < _FEWEST_ROWS + 1:
             room, bars = room + len(bars) - 1, bars[:1]
         group_lines = max(min(_FEWEST_ROWS, room - _FEWEST_ROWS), room - len(types))
-        groups = self._draw_rows(self._groups, group, cursor, group_lines)
-        types = self._draw_rows(types, position - len(self._groups), cursor, room - len(groups))
+        groups = self._draw_rows(self._groups, group, state, group_lines)
+        types = self._draw_rows(types, position - len(self._groups), state, room - len(groups))
         spare = room - len(groups) - len(types)
         lines_above = list(groups)
         if spare > 1:
@@ -81,15 +82,16 @@ class NodesLayout:
         return [*lines_above, *map(TableLine, notes), *[_BLANK] * (left - len(notes))]
 
     def _draw_rows(
-        self, rows: list[TableLine], around: int, cursor: int, height: int
+        self, rows: list[TableLine], around: int, state: DecisionState, height: int
     ) -> list[TableLine]:
         """Return the rows near ``around``. An arrow in the margin says that there are more."""
-        height = max(1, height)
-        start = max(0, min(around - height // 2, len(rows) - height))
-        lines = []
-        for index, row in enumerate(rows[start : start + height], start):
-            margin = "↑" if index == start > 0 else " "
-            margin = "↓" if index == start + height - 1 < len(rows) - 1 else margin
+        shown = find_visible_rows(
+            [row.option for row in rows], around, max(1, height), state.visible
+        )
+        lines, cursor = [], state.cursor
+        for index in shown:
+            row, margin = rows[index], "↑" if index == shown.start > 0 else " "
+            margin = "↓" if index + 1 == shown.stop < len(rows) else margin
             text = Content(CURSOR if row.option == cursor else margin) + row.text
             if row.option == cursor:
                 text = text.truncate(self._width, pad=True).stylize_before(CURSOR_LINE)

@@ -155,9 +155,7 @@ class PreviewPicture(ArchitecturePicture):
             self._titles.append(self._titles[0] + note)
         self._draw_border()
         subject = _SUBJECTS.get(self._step, "")
-        self.show_architecture(
-            architecture, baseline, subject, with_cidrs=self._step is Step.NETWORK
-        )
+        self.show_architecture(architecture, baseline, subject)
 
     def _draw_border(self) -> None:
         if self._addresses is not None:

@@ -11,10 +11,10 @@ from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import Vertical
 from textual.content import Content
-from textual.widgets import Static
+from textual.screen import Screen
 
 from advisor.tui import messages
-from advisor.tui.decision.frame import render_answer_status, render_question_title
+from advisor.tui.decision.frame import render_lower_border, render_question_title
 from advisor.tui.decision.key_labels import list_key_labels
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.questions.answers import get_value_after_choice
@@ -24,20 +24,16 @@ from advisor.tui.questions.route_screens import (
     find_next_screen,
     find_screen,
 )
-from advisor.tui.rendering.theme import MUTED
-from advisor.tui.rendering.wrapping import fit_whole_phrases
 from advisor.tui.unbound import declare_action
 from advisor.tui.widgets.borders import set_border_subtitle, set_border_title
 from advisor.tui.widgets.decision_text import DecisionText
+from advisor.tui.widgets.footer import map_keys_by_action, render_key_link
 
 if TYPE_CHECKING:
     from advisor.tui.widgets.entry_input import EntryInput
 
-_HELP_HINT: Final = Content.styled("  more in Help", MUTED)
 _PAGE: Final = 8
 _BORDER_MARGIN: Final = 2
-_LINES_BEFORE_EFFECTS: Final = 7
-_PANE_LINES_PER_EFFECT_LINE: Final = 3
 _SINGLE_CHOICE: Final = (QuestionKind.ONE, QuestionKind.LIST, QuestionKind.POOLS)
 _ACTIONS_OF_SOME_QUESTIONS: Final[Mapping[str, Callable[..., bool]]] = {
     "group": lambda question, action: action in question.group_actions,
@@ -62,10 +58,17 @@ class QuestionPane(Vertical, can_focus=True):
         Binding("home", f"page({-sys.maxsize})", show=False),
         Binding("end", f"page({sys.maxsize})", show=False),
         Binding("tab", "go(1)", "Next question", show=False, key_display="Tab", id="question.next"),
-        Binding("shift+tab", "go(-1)", "Back", key_display="⇧Tab", id="question.previous"),
+        Binding(
+            "shift+tab",
+            "go(-1)",
+            "Previous question",
+            show=False,
+            key_display="⇧Tab",
+            id="question.previous",
+        ),
         Binding("enter", "take", "Continue", id="question.choose"),
-        Binding("y", "recommended", "Take ★", id="question.recommended"),
-        Binding("z", "screen.fail_zone", "Fail an AZ", id="question.fail_zone"),
+        Binding("y", "recommended", "Take ★", show=False, id="question.recommended"),
+        Binding("z", "screen.fail_zone", "Fail an AZ", show=False, id="question.fail_zone"),
         Binding("right", "search", "Search the list", show=False, id="question.search"),
         Binding(
             "space", "role('add')", "Add a role", show=False, key_display="Space", id="role.add"
@@ -101,16 +104,12 @@ class QuestionPane(Vertical, can_focus=True):
         self.state = DecisionState()
         self.origin = ""
         """The title of the tab that opened the active question, to which Esc and Enter return."""
-        self.is_found = False
-        """Whether Find opened the active question, so the user did not come for the next one."""
         self._active = 0
         self._max_lines = 0
         self._place = ""
         self._text = DecisionText()
-        self._effects: Static | None = None
-        self.effect_phrases: Sequence[Content] = ()
-        self._effect_height = 0
-        self._moves_since_effects = 0
+        self._changes = 0
+        self._keys: Mapping[str, Binding] = {}
         self.is_pointing = False
         """Whether the user moved to the highlighted option, and has not toggled it since."""
         self._input: EntryInput | None = None
@@ -135,34 +134,26 @@ class QuestionPane(Vertical, can_focus=True):
         return self._input is not None and self.screen.focused is self._input
 
     @property
-    def is_offering_input(self) -> bool:
-        """Whether the input has the focus, although the user has neither chosen it nor typed."""
-        return self._input is not None and self.is_typing and self._input.is_offered
-
-    @property
     def is_shared(self) -> bool:
         """Whether the active question shares its screen with others."""
         return len(find_screen(self.questions, self._active)) > 1
 
-    @property
-    def _can_follow(self) -> bool:
-        return self.current is not None and self.current.can_follow
+    def _label_keys(self, question: WizardQuestion) -> dict[str, str]:
+        """Return the labels of the keys in the lower border by action, the most useful first."""
+        labels = list_key_labels(question)
+        labels["answers"] = f"Answers ({self._changes} changed)" if self._changes else "Answers"
+        if later := find_screen(self.questions, self._active).stop - self._active - 1:
+            labels["go(1)"] = f"{later} more on {question.screen}" if self._place else "Next"
+        # An answer that states a need, such as IPv6, has the ★ until it is reset.
+        labels["recommended"] = "Reset answer" if question.can_follow else "Take ★"
+        if self.is_typing and not self.origin:
+            labels["leave_input"] = "Stop typing"
+        return labels | {"screen.fail_zone": "Fail an AZ"}
 
     @property
     def action_labels(self) -> dict[str, str]:
-        """The keys that the active question adds to the footer, or that it names differently."""
-        if self.current is None:
-            return {}
-        labels = list_key_labels(self.current, origin=self.origin)
-        if self.is_typing and not self.is_offering_input:
-            labels.pop("switch", None)
-        if self._can_follow:  # an answer that states a need, such as IPv6, has the ★ until then
-            labels["recommended"] = "Reset answer"
-        later = find_screen(self.questions, self._active).stop - self._active - 1
-        if later:
-            is_listed = not self._place
-            labels["go(1)"] = "Next" if is_listed else f"{later} more on {self.current.screen}"
-        return labels
+        """The way back from an input that another tab has opened, for the footer."""
+        return {"leave_input": f"Back to {self.origin}"} if self.origin else {}
 
     def show(self, questions: Sequence[WizardQuestion], active: str | None = None) -> None:
         """Show the one of ``questions`` whose key is ``active``.
@@ -196,54 +187,13 @@ class QuestionPane(Vertical, can_focus=True):
             return
         self._max_lines = lines
         self.styles.height = lines + 2  # the panes below keep their place for every question
-        self._draw_effects()
         self._draw()
-
-    def show_effects(self, phrases: Sequence[Content]) -> None:
-        """Say at the foot of the pane what else the last answer changed."""
-        if phrases is not self.effect_phrases:
-            self.effect_phrases, self._moves_since_effects = phrases, 0
-            self._draw_effects()
-            self._draw()
-
-    def _draw_effects(self) -> None:
-        height = max(1, (self._max_lines - _LINES_BEFORE_EFFECTS) // _PANE_LINES_PER_EFFECT_LINE)
-        lines = fit_whole_phrases(
-            self.effect_phrases, max(20, self.size.width) - len(_HELP_HINT), height
-        )
-        if lines and not lines[-1].plain.endswith(self.effect_phrases[-1].plain):
-            lines[-1] += _HELP_HINT
-        if lines and self._effects is None and self.is_attached:
-            self._effects = Static(id="effects")
-            self.mount(self._effects)
-        if self._effects is not None and (lines or self._effect_height):
-            self._effects.update(
-                Content("\n").join(lines), layout=len(lines) != self._effect_height
-            )
-            self._effects.display = bool(lines)
-        self._effect_height = len(lines)
 
     def take_focus(self) -> None:
         """Focus the input of a typed answer, so that it takes typing at once, or the pane."""
         question = self.current
         is_entry = question is not None and question.kind is QuestionKind.ENTRY
         self.screen.set_focus(self._input if is_entry and self._input else self)
-
-    def choose_question(self) -> None:
-        """Focus a question that the user has asked for, so that every digit is typed."""
-        self.take_focus()
-        if self._input is not None:
-            self._input.set_chosen(True)
-
-    def offer_input(self) -> None:
-        """Let the keys of the tabs work in the input, until the user starts to answer."""
-        if self._input is not None:
-            self._input.set_chosen(False)
-
-    def start_typing(self, text: str) -> None:
-        """Replace the value in the input with ``text``, if the active question has one."""
-        if self._input is not None and self._input.display:
-            self._input.start_typing(text)
 
     def _open(self, before: WizardQuestion | None) -> None:
         """Show the active question. It keeps its cursor while its options stay the same."""
@@ -256,21 +206,12 @@ class QuestionPane(Vertical, can_focus=True):
         self.is_pointing = self.is_pointing and is_same
         if not is_same and self._input is not None:
             self._input.submit_if_changed()
-            self.offer_input()
         if not is_same or _list_values(before) != _list_values(question):
             self.state = DecisionState(cursor=_find_answer(question))
         elif self.cursor == _find_answer(before):  # or Enter would take back another edit
             self.state = self.state._replace(cursor=_find_answer(question))
         had_focus = self.has_focus_within or self.has_focus
         self._show_input(question)
-        if not is_same:
-            # The company's screen opens on the roles, so Enter alone never reaches its inputs.
-            if self._input and question and question.is_on_company_screen and not self.is_found:
-                self._input.set_chosen(True)
-            self.is_found = False
-        self._moves_since_effects += not is_same
-        if self._moves_since_effects > 1:  # they stay for the question that the answer leads to
-            self.show_effects(())
         if had_focus and not is_same:
             self.take_focus()
         self._draw()
@@ -290,14 +231,13 @@ class QuestionPane(Vertical, can_focus=True):
 
     def _draw(self) -> None:
         has_input = self._input is not None and self._input.display
-        lines = self._max_lines - self._effect_height
-        lines -= 2 if has_input else 0
+        lines = self._max_lines - (2 if has_input else 0)
         self._text.show(self.current, self.state, max(3, lines))
         self._draw_border()
 
-    def show_place(self, place: str) -> None:
-        """Name the position in the list of answers, for a terminal that has no room for it."""
-        self._place = place
+    def show_place(self, place: str, changes: int = 0) -> None:
+        """Stand in for a hidden list of answers, with the position and the changed rows in it."""
+        self._place, self._changes = place, changes
         self._draw_border()
 
     @on(events.Resize)
@@ -308,7 +248,27 @@ class QuestionPane(Vertical, can_focus=True):
             set_border_subtitle(self, Content())
         else:
             set_border_title(self, render_question_title(question, self._place, width))
-            set_border_subtitle(self, render_answer_status(question, width))
+            self._draw_keys()
+
+    def on_mount(self) -> None:
+        """Keep the lower border to the keys that work."""
+        self.screen.bindings_updated_signal.subscribe(self, self._follow_bindings)
+
+    def _follow_bindings(self, screen: Screen[object]) -> None:
+        self._keys = map_keys_by_action(screen)
+        self._draw_keys()
+
+    def _draw_keys(self) -> None:
+        if (question := self.current) is not None:
+            links = [
+                render_key_link(
+                    self.app.get_key_display(binding), label, f"app.simulate_key({binding.key!r})"
+                )
+                for action, label in self._label_keys(question).items()
+                if (binding := self._keys.get(action))
+            ]
+            width = self.size.width - _BORDER_MARGIN
+            set_border_subtitle(self, render_lower_border(question, links, width))
 
     def activate(self, position: int, *, at_end: bool = False) -> None:
         """Open the question at ``position``. ``at_end`` highlights a multi-select's last option."""
@@ -374,7 +334,7 @@ class QuestionPane(Vertical, can_focus=True):
         """Move to the adjacent question, or to the adjacent step at either end."""
         if 0 <= self._active + direction < len(self.questions):
             self.activate(self._active + direction, at_end=at_end)
-            self.choose_question()
+            self.take_focus()
         else:
             self.post_message(messages.StepLeft(direction))
 
@@ -389,7 +349,7 @@ class QuestionPane(Vertical, can_focus=True):
             self.activate(following)
         else:
             # Textual stops a message at the widget whose handler sent it, which is the parent.
-            self.post_message(messages.StepLeft(1).set_sender(self))
+            self.post_message(messages.StepLeft(1, skips=True).set_sender(self))
 
     def action_edge(self, direction: int) -> None:
         """Move to the first or last question."""
@@ -474,7 +434,7 @@ class QuestionPane(Vertical, can_focus=True):
             self.action_role("edit")
         elif question.kind is QuestionKind.ENTRY and self._input is not None:
             self._input.reset()
-            self.choose_question()
+            self.take_focus()
         elif 0 <= position < len(question.choices):
             value = get_value_after_choice(question, question.choices[position])
             self.post_message(messages.Answered(question, value, finished))
@@ -492,16 +452,16 @@ class QuestionPane(Vertical, can_focus=True):
         """Discard the typed text, so that every key is a command again."""
         if self._input is not None:
             self._input.reset()
-            self.update_state(problem="", hint="", typed=None)
+            self.update_state(problem="", typed=None)
             self.screen.set_focus(self)
             self.post_message(messages.CursorMoved())
         if self.origin:
             self.call_later(self.run_action, "screen.return")
 
     def on_option_clicked(self, event: messages.OptionClicked) -> None:
-        """Preview the clicked option, and select it on a second click."""
+        """Select the clicked option."""
         event.stop()
-        self.choose_question()
+        self.take_focus()
         question, position = self.current, event.position
         if question is None:
             return
@@ -511,10 +471,8 @@ class QuestionPane(Vertical, can_focus=True):
         elif question.kind is QuestionKind.ENTRY:
             self.post_message(messages.Answered(question, question.choices[position].value))
         else:
-            is_selecting = position == self.cursor or question.kind is QuestionKind.MANY
             self.move_cursor(position)
-            if is_selecting:
-                self._select_choice(position)
+            self._select_choice(position)
 
     def on_mouse_scroll_down(self) -> None:
         """Move the cursor with the mouse wheel."""
@@ -523,6 +481,11 @@ class QuestionPane(Vertical, can_focus=True):
     def on_mouse_scroll_up(self) -> None:
         """Move the cursor with the mouse wheel."""
         self._move_within_question(-1)
+
+    def on_click(self) -> None:
+        """Give the keys back to an input, because Textual focuses the clicked pane."""
+        if self.screen.focused is self:
+            self.take_focus()
 
     def on_paste(self, event: events.Paste) -> None:
         """Paste into the input of the active question, even if it does not have the focus."""

@@ -8,6 +8,7 @@ from textual.content import Content
 
 from advisor.model.sections.company import RoleAccess
 from advisor.model.values.arns import parse_iam_arn
+from advisor.tui.decision.scrolling import find_visible_rows
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import TableLine
 from advisor.tui.questions.question import WizardQuestion
@@ -40,8 +41,7 @@ class RolesLayout:
             )
             return [TableLine(line) for line in (*self._lead, *wrap_text(offer, self._width, 2))]
         heading, *rows = self._render_rows()
-        first = max(0, min(state.cursor - self._table_height // 2, len(rows) - self._table_height))
-        shown = range(len(rows))[first : first + self._table_height]
+        shown = find_visible_rows(range(len(rows)), state.cursor, self._table_height, state.visible)
         if len(shown) < len(rows):
             place = Content(f" {state.cursor + 1}/{len(rows)}")
             heading = heading.truncate(self._width - len(place) - len(_GAP), pad=True) + place

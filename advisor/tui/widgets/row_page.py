@@ -3,27 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, ClassVar, Final, NamedTuple
+from typing import ClassVar, Final, NamedTuple
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import Horizontal, Vertical
 from textual.content import Content
-from textual.geometry import Region
 from textual.widgets import OptionList, Static
 
 from advisor.text import capitalize_first
 from advisor.tui.rendering.summary import align_right
 from advisor.tui.rendering.theme import CURSOR, MUTED
 from advisor.tui.rendering.wrapping import wrap_text
-from advisor.tui.widgets.architecture import ArchitecturePicture, describe_for_pane
 from advisor.tui.widgets.detail_list import ReadingList
 from advisor.tui.widgets.scroll_pane import ScrollPane
 from advisor.tui.widgets.source_view import SourceView
-from advisor.tui.widgets.summary import SummaryPane
-
-if TYPE_CHECKING:
-    from advisor.tui.displayed import Evaluation
 
 _NOTHING: Final = Content()
 _MAX_ROW_HEIGHT: Final = 2
@@ -51,11 +45,9 @@ class PageRow(NamedTuple):
     about: Content = _NOTHING
     action: tuple[str, Callable[[], object]] | None = None
     """What Enter does, in words and as a function."""
-    preview: Evaluation | None = None
-    """The design that the action leads to."""
-    source: Callable[[], Source] | None = None
-    is_fold: bool = False
-    """Whether the action only shows or hides other rows, so that the first click runs it."""
+    source: Source | None = None
+    is_switch: bool = False
+    """Whether the action ticks the row or opens it in place, so that the first click runs it."""
 
 
 def build_heading(title: str, value: Content = _NOTHING) -> PageRow:
@@ -64,7 +56,7 @@ def build_heading(title: str, value: Content = _NOTHING) -> PageRow:
 
 
 class RowPage(Horizontal):
-    """The list, the text about its current row, and the architecture or a file."""
+    """The list, the text about its current row, and a preview."""
 
     SCOPED_CSS = False
     DEFAULT_CSS = """
@@ -77,21 +69,11 @@ class RowPage(Horizontal):
         scrollbar-size-vertical: 1; scrollbar-gutter: stable; text-wrap: nowrap;
     }
     RowPage .page-rows > ReadingList > .option-list--option-disabled { color: $foreground; }
-    RowPage .page-about { height: 9; scrollbar-size-vertical: 1; }
-    .-high RowPage .page-about { height: 8; }
-    RowPage.-untitled .page-about, .-high RowPage.-untitled .page-about { height: 3; }
-    .-vast RowPage.-untitled .page-about { height: 8; }
-    RowPage .page-results ArchitecturePicture { height: 1fr; }
-    RowPage .page-results #requirements { display: none; height: 10; }
-    .-high RowPage .page-results #requirements { display: block; }
-    RowPage .page-source { display: none; width: 1fr; scrollbar-size: 1 1; }
-    RowPage.-reading .page-source, .-vast RowPage.-with-source .page-source { display: block; }
-    RowPage.-reading .page-results { display: none; }
-    .-vast RowPage.-reading .page-results { display: block; }
-    .-vast RowPage.-with-source .page-results { width: 72; }
-    .-enlarged RowPage.-reading .page-rows, .-enlarged RowPage.-reading .page-results {
-        display: none;
-    }
+    RowPage .page-about { height: 1fr; scrollbar-size-vertical: 1; }
+    RowPage.-reading .page-about { height: auto; max-height: 9; }
+    RowPage .page-source { display: none; height: 1fr; scrollbar-size: 1 1; }
+    RowPage.-reading .page-source { display: block; }
+    .-enlarged RowPage.-reading .page-rows { display: none; }
     """
     BINDINGS: ClassVar[list[BindingType]] = [
         Binding("j", "move(1)", "Next row", show=False, id="list.down"),
@@ -100,12 +82,9 @@ class RowPage(Horizontal):
         Binding("pageup", "read(-1)", "Previous page", show=False, priority=True, id="list.back"),
     ]
 
-    def __init__(self, view: str, evaluation: Evaluation) -> None:
+    def __init__(self, view: str) -> None:
         super().__init__(id=view)
         self.rows: list[PageRow] = []
-        self.default_source: Source | None = None
-        """What a very wide terminal previews beside the rows that have no text."""
-        self._evaluation = evaluation
         self._cursor = 0
         self._shown_label = ""
         self._is_list_current = False
@@ -113,9 +92,6 @@ class RowPage(Horizontal):
         self._frame = Vertical(self._list, classes="page-rows pane")
         self._text = Static()
         self._about = ScrollPane(self._text, classes="page-about pane")
-        self._picture = ArchitecturePicture(classes="pane")
-        self._pictured: tuple[Evaluation, Evaluation] | None = None
-        self._summary = SummaryPane(evaluation)
         self._source = SourceView(classes="page-source pane")
         self._previewed: Source | None = None
 
@@ -124,9 +100,16 @@ class RowPage(Horizontal):
         yield self._frame
         with Vertical():
             yield self._about
-            with Horizontal():
-                yield Vertical(self._picture, self._summary, classes="page-results")
-                yield self._source
+            yield from self.compose_below_text()
+
+    def compose_below_text(self) -> ComposeResult:
+        """Create the preview of a file."""
+        yield self._source
+
+    @property
+    def action_labels(self) -> dict[str, str]:
+        """The key that the footer shows while the text about the row continues."""
+        return {"read(1)": "More"} if self._about.has_more else {}
 
     @property
     def current_row(self) -> PageRow | None:
@@ -143,12 +126,14 @@ class RowPage(Horizontal):
         """Focus the list, or the preview if it fills the screen."""
         (self._list if self._frame.display else self._source).focus()
 
-    def show_rows(self, title: Content, rows: Sequence[PageRow], evaluation: Evaluation) -> None:
+    def show_rows(self, title: Content, rows: Sequence[PageRow]) -> None:
         """List ``rows``. The cursor stays on its row, or moves to the nearest remaining one."""
-        if self._is_list_current:  # the message of the last arrow key may still be on its way
+        if (
+            self._is_list_current and self.rows
+        ):  # the message of the last arrow key may still be on its way
             self._follow_cursor()
         near = (*self.rows[self._cursor :], *reversed(self.rows[: self._cursor]), *rows)
-        self.rows, self._evaluation, self._frame.border_title = list(rows), evaluation, title
+        self.rows, self._frame.border_title = list(rows), title
         ids = {row.id for row in rows if row.id}
         self.select(next((row.id for row in near if row.id in ids), ""))
 
@@ -157,12 +142,6 @@ class RowPage(Horizontal):
         self._cursor = next((at for at, row in enumerate(self.rows) if row.id == row_id), 0)
         self._draw_list()
         self.draw_panes()
-
-    def scroll_to_rows_below(self, count: int) -> None:
-        """Bring up to ``count`` rows below the cursor into view, and keep the cursor in view."""
-        if count > 0:
-            rows = Region(0, self._cursor, 1, min(count + 1, self._list.size.height))
-            self._list.scroll_to_region(rows, animate=False)
 
     def on_resize(self) -> None:
         """Fit the rows to the new width."""
@@ -177,7 +156,7 @@ class RowPage(Horizontal):
         if not self._is_list_current:
             return
         offset = self._list.scroll_y
-        self._list.folds = {at for at, row in enumerate(self.rows) if row.is_fold}
+        self._list.switches = {at for at, row in enumerate(self.rows) if row.is_switch}
         with self.prevent(OptionList.OptionHighlighted):
             self._list.set_options(map(self._render_row, range(len(self.rows))))
             for position in (at for at, row in enumerate(self.rows) if not row.id):
@@ -203,32 +182,16 @@ class RowPage(Horizontal):
         """Explain and preview the current row."""
         if (row := self.current_row) is None:
             return
-        self.explain(row.title, row.about)
+        self._text.update(row.about)
+        self._about.border_title = Content(row.title)
         if self.enter_label != self._shown_label:
             self._shown_label = self.enter_label
             self.refresh_bindings()
-        self._draw_architecture(row.preview or self._evaluation)
-        source = row.source() if row.source else self.default_source
-        self.set_class(row.source is not None, "-reading")
-        self.set_class(not row.title, "-untitled")  # a file needs the height more
-        self.set_class(source is not None, "-with-source")
+        source = row.source
+        self.set_class(source is not None, "-reading")
         if source is not None and source != self._previewed:
             self._previewed, self._source.border_title = source, Content(source.title)
             self._source.show(source.text, source.language)
-
-    def explain(self, title: str, text: Content) -> None:
-        """Show ``text`` in the pane beside the list."""
-        self._text.update(text)
-        self._about.border_title = Content(title)
-
-    def _draw_architecture(self, shown: Evaluation) -> None:
-        current, known = self._evaluation, self._pictured
-        if known is None or known[0] is not shown or known[1] is not current:
-            self._pictured = shown, current
-            baseline = None if shown is current else describe_for_pane(current)
-            self._picture.show_architecture(describe_for_pane(shown), baseline)
-            self._picture.border_title = "Preview" if baseline else "Architecture"
-            self._summary.show(shown)
 
     def on_option_list_option_highlighted(self, event: OptionList.OptionHighlighted) -> None:
         """Follow the cursor."""

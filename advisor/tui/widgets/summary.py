@@ -20,9 +20,11 @@ _MAX_WIDTH: Final = 76
 class SummaryPane(LinesWidget):
     """The cost, the requirements, the failure scenarios and the findings, as far as they fit."""
 
-    def __init__(self, evaluation: Evaluation, *, with_findings: bool = True) -> None:
+    def __init__(
+        self, evaluation: Evaluation, *, with_findings: bool = True, with_exclusions: bool = True
+    ) -> None:
         super().__init__(id="requirements", classes="pane")
-        self._with_findings = with_findings
+        self._with_findings, self._with_exclusions = with_findings, with_exclusions
         self.border_title = "Requirements"
         self._evaluation = evaluation
 
@@ -39,6 +41,7 @@ class SummaryPane(LinesWidget):
             min(size.width, _MAX_WIDTH),
             size.height,
             with_findings=self._with_findings,
+            with_exclusions=self._with_exclusions,
         )
 
     def on_click(self) -> None:

@@ -2,11 +2,10 @@
 
 import pytest
 
-from advisor import presets
+from advisor import decisions, presets
 from advisor.catalog.snapshot import bundled
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import export
-from advisor.tui.editing.placeholders import list_placeholders
 from tests.support.exported_folders import answer_preset
 from tests.unit.recommend.sessions import get_context
 
@@ -18,13 +17,17 @@ STACK = {"provisioner.tool": "cloudformation", "provisioner.version": None}
     ("preset", "target"),
     [("eks-private", "terraform"), ("ha-kops", "kops"), ("ha-kops", "kubeadm")],
 )
-def test_the_wizard_counts_the_placeholders_that_the_readme_lists(preset, target):
+def test_the_readme_and_the_script_name_the_missing_values_as_the_wizard_does(preset, target):
     design = presets.load(preset)
     exported = export(target, design, bundled())
     readme = list_files_with_readme(exported)[-1].text
     section = readme.split("## Fill in before you start")[1].split("##")[0]
-    listed = list_placeholders(get_context().evaluate(design), exported, bundled())
-    assert sum(bool(each.path) for each in listed) == section.count("\n- ")
+    script = next(file.text for file in exported.deployment_files if file.name == "common.sh")
+    assert len(exported.missing_values) == section.count("\n- ")
+    for value in exported.missing_values:
+        title = decisions.find_decision_by_path(value.field).title
+        assert f"\n- {title} (" in section
+        assert f"'{title}:'" in script
 
 
 def test_production_on_the_stack_gets_advice():

@@ -108,7 +108,7 @@ NAT, CIDRS = "network.nat.mode", "control_plane.endpoint.public_cidrs"
         "a text": ({"title": "a b"}, "title", "-> a b"),
         "a removed group": ({f"{WORKERS}.name": "apps"}, WORKERS, "Node group (workers): removed"),
         "an option": ({NAT: "single"}, NAT, "One NAT gateway per AZ -> Single NAT gateway"),
-        "an emptied list": ({CIDRS: []}, CIDRS, "API allowlist (CIDRs): 192.88.99.0/24 -> none"),
+        "an emptied list": ({CIDRS: []}, CIDRS, "API allowlist: 192.88.99.0/24 -> none"),
         "a switch": ({"addons.cert_manager": False}, "addons.cert_manager", ": yes -> no"),
         "a share": (
             {f"{WORKERS}.purchase": "on-demand"},

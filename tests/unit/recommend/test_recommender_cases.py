@@ -280,9 +280,9 @@ def stages(monkeypatch):
 @named_cases(
     "design, question, note",
     {
-        "a need": (PLAIN, "environment", "Only you know what you need here"),
-        "a number that is a need": (PLAIN, "pods", "Only you know what you need here"),
-        "the traffic": (PLAIN, "clients", "Only you know what you need here"),
+        "a need": (PLAIN, "environment", "This depends on your requirements"),
+        "a number that is a need": (PLAIN, "pods", "This depends on your requirements"),
+        "the traffic": (PLAIN, "clients", "This depends on your requirements"),
         "the name": (PLAIN, "name", ""),
         "the Region": (PLAIN, "region", "Choose by your users"),
         "a number": (PLAIN, "backend-replicas", "This is your choice."),

@@ -75,10 +75,10 @@ def test_the_record_leads_with_scenarios_and_departures(context, one_and_three):
 def test_a_gain_and_a_loss_name_their_failures(context):
     auto, standard = (context.evaluate(presets.load(n)) for n in ("eks-auto", "eks-standard"))
     assert (
-        "Better if: AZ down, AZ degraded, EC2 launch outage"
+        "Better if: AZ down, AZ impaired, EC2 launch outage"
         in describe_scenario_differences(auto, standard)[-1]
     )
     assert (
-        "Worse if: AZ down, AZ degraded, EC2 launch outage"
+        "Worse if: AZ down, AZ impaired, EC2 launch outage"
         in describe_scenario_differences(standard, auto)[0]
     )

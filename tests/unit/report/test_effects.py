@@ -78,7 +78,7 @@ def test_the_phrases_of_a_change(before, after, phrases):
             (
                 "-$264/month · only the EKS price includes control plane logs ($22) · "
                 "VPC DNS outage: API unaffected -> degraded · "
-                "AZ degraded: degraded -> unaffected · 10 min/yr less API downtime"
+                "AZ impaired: degraded -> unaffected · 10 min/yr less API downtime"
             ),
         ),
     },

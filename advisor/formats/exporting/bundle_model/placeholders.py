@@ -7,14 +7,18 @@ from typing import Final
 
 from advisor.addons.cluster import ANSWER_FIELDS
 from advisor.addons.resolution import PLACEHOLDER
-from advisor.decisions.patches.placeholders import is_example_cidr
+from advisor.decisions.patches.placeholders import (
+    EXAMPLE_HOSTED_ZONE,
+    is_example_bucket,
+    lacks_subnets,
+    list_example_cidrs,
+)
 from advisor.formats.exporting.bundle_model.description import Deployment
 from advisor.formats.exporting.draft import has_dns_zone
 from advisor.formats.exporting.private_api import lacks_client_cidr
 from advisor.formats.exporting.result import Placeholder
 from advisor.model.design import Design
 from advisor.model.queries.api_clients import get_api_client_field
-from advisor.model.vocabulary import Scheme
 
 UNSET_PREFIX: Final = "YOUR-"
 
@@ -49,8 +53,19 @@ def list_placeholders(deployment: Deployment) -> tuple[Placeholder, ...]:
     return tuple(dict.fromkeys(_find_placeholders(deployment)))
 
 
+def find_subnet_placeholder(design: Design) -> Iterator[Placeholder]:
+    """Yield the subnets if they are missing. Some tools have no export without them."""
+    if lacks_subnets(design):
+        network = design.network
+        advice = (
+            f"List the subnets of {network.vpc_id}, or unused CIDRs for new ones. Until then, "
+            f"all of {network.vpc_cidr} is assumed to be free in that VPC."
+        )
+        yield Placeholder("network.subnets", "", advice, stops_scripts=False)
+
+
 def _find_api_access_placeholders(design: Design) -> Iterator[Placeholder]:
-    for cidr in _list_example_cidrs(design):
+    for cidr in list_example_cidrs(design):
         advice = "The example CIDR would lock you out of the API. Set your office and CI CIDRs."
         yield Placeholder("control_plane.endpoint.public_cidrs", cidr, advice)
     if lacks_client_cidr(design):
@@ -59,9 +74,8 @@ def _find_api_access_placeholders(design: Design) -> Iterator[Placeholder]:
 
 
 def _find_placeholders(deployment: Deployment) -> Iterator[Placeholder]:
-    from advisor.decisions.patches.placeholders import EXAMPLE_HOSTED_ZONE, is_example_bucket
-
     design, installation = deployment.design, deployment.installation
+    yield from find_subnet_placeholder(design)
     if deployment.restricts_api_access:
         yield from _find_api_access_placeholders(design)
     # The name of the asset bucket follows from that of the state store.
@@ -78,10 +92,3 @@ def _find_placeholders(deployment: Deployment) -> Iterator[Placeholder]:
         missing["DOMAIN"] = ANSWER_FIELDS["DOMAIN"]
     for name, field in missing.items():
         yield Placeholder(field, format_missing_answer(name), f"Set {_ANSWERS[name]}.")
-
-
-def _list_example_cidrs(design: Design) -> list[str]:
-    plane = design.control_plane
-    if not plane.endpoint.public or not (plane.managed or plane.api_scheme == Scheme.PUBLIC):
-        return []
-    return [cidr for cidr in plane.endpoint.public_cidrs if is_example_cidr(cidr)]

@@ -31,8 +31,6 @@ class AnswerController:
 
     def __init__(self, pane: QuestionPane, work: OpenDesign, look: NavigationState) -> None:
         self._pane, self._work, self._look = pane, work, look
-        self._explained: Design | None = None
-        """The design whose last change the pane describes."""
 
     def find_shown_row(self, question: WizardQuestion, value: Any) -> OptionRow | None:
         """Return the preview of ``value``, if it has arrived and belongs to the current design."""
@@ -99,7 +97,6 @@ class AnswerController:
         if decision.id == "pool-name":
             self._look.sight = self._look.sight._replace(pool=value)
         self._pane.update_state(problem="", typed=None)
-        self.show_effects(question, before)
         self.announce_region_change(before)
         return True
 
@@ -135,7 +132,7 @@ class AnswerController:
 
     async def hand_back(self, question: WizardQuestion) -> bool:
         """Take the recommended answer, if there is one, and let it follow later answers."""
-        decision, before = question.decision, self._work.design
+        decision = question.decision
         if decision is None:
             return False
         try:
@@ -152,31 +149,7 @@ class AnswerController:
             self._show_rejection(question, problem)
             return False
         self._pane.update_state(problem="", typed=None)
-        self.show_effects(question, before, with_answer=True)
         return True
-
-    def show_effects(
-        self, question: WizardQuestion, before: Design, *, with_answer: bool = False
-    ) -> None:
-        """Say what else the answer to ``question`` has changed since ``before``."""
-        from advisor.tui.decision.last_change import list_side_effects  # not for the first paint
-
-        session = self._work.session
-        self._explained = session.design
-        self._pane.show_effects(
-            list_side_effects(
-                question,
-                session.evaluate(before),
-                session.evaluation,
-                session.catalog,
-                with_answer=with_answer,
-            )
-        )
-
-    def clear_outdated_effects(self) -> None:
-        """Stop describing an answer after an undo or any other edit."""
-        if self._explained is not self._work.design:
-            self._pane.show_effects(())
 
     def _show_rejection(self, question: WizardQuestion, problem: AdvisorError) -> None:
         current = self._pane.current

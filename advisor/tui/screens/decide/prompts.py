@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from textual.app import App
 from textual.widgets import Input
 
-from advisor import decisions
-from advisor.catalog import Catalog
+from advisor.decisions.lookup.question_names import get_question
 from advisor.decisions.notation import parse_subnet_address
 from advisor.errors import AdvisorError
 from advisor.model.design import Design
@@ -21,6 +21,7 @@ from advisor.tui.questions.question import QuestionKind, WizardQuestion, build_q
 from advisor.tui.questions.subnet_needs import can_create_subnets, describe_subnet_needs
 from advisor.tui.rendering.theme import ERROR
 from advisor.tui.screens.dialogs import AskLine, FormDialog
+from advisor.tui.screens.vpc_choice import TypedVpc, prompt_for_vpc
 
 if TYPE_CHECKING:
     from advisor.tui.editing.open_design import OpenDesign
@@ -79,14 +80,26 @@ def _split_addresses(entry: Input) -> list[str]:
     return [each.strip() for each in entry.value.split(",") if each.strip()]
 
 
-async def prompt_for_subnets(app: App[Any], work: OpenDesign, catalog: Catalog) -> None:
-    """Prompt for the CIDR of an existing VPC and then for its subnets, until the user cancels."""
-    for path in ("network.vpc_cidr", "network.subnets"):
-        decision = decisions.find_decision_by_path(path)
-        assert decision is not None, path
-        question = build_question(decision, work.design, catalog, None, None)
-        if not await prompt_for_answer(app, work, question):
-            return
+async def prompt_for_subnets(app: App[Any], work: OpenDesign) -> None:
+    """Read the subnets of the design's VPC, or ask for its CIDR and then for them."""
+    design, catalog = work.design, work.session.catalog
+    vpc_id = design.network.vpc_id or ""
+
+    async def ask_in_forms() -> bool:
+        for name in ("vpc-range", "subnets"):
+            question = build_question(get_question(name), work.design, catalog, None, None)
+            if name == "vpc-range":  # Enter must not confirm a CIDR that is only assumed
+                is_known = design.network.subnets or "network.vpc_cidr" in design.origin.given
+                why = f"Enter the primary CIDR of {vpc_id}, such as 10.42.0.0/16."
+                question = replace(question, why=why, text=question.text if is_known else "")
+            if not await prompt_for_answer(app, work, question):
+                return False
+        return True
+
+    typed = TypedVpc(
+        f"Which subnets of {vpc_id}?", "Type its CIDR and subnets", ask_in_forms, vpc_id
+    )
+    await prompt_for_vpc(app, design.placement.region, catalog, work.move_into_vpc, typed)
 
 
 async def prompt_for_answer(app: App[Any], work: OpenDesign, question: WizardQuestion) -> bool:

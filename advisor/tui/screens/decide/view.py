@@ -11,6 +11,7 @@ from textual.containers import Horizontal, Vertical
 from textual.content import Content
 
 from advisor.decisions import Step
+from advisor.decisions.patches.placeholders import lacks_subnets
 from advisor.decisions.route import POOLS
 from advisor.text import format_count
 from advisor.tui import messages
@@ -22,7 +23,7 @@ from advisor.tui.questions.company_questions import add_company_status
 from advisor.tui.questions.navigation import DECIDE, NavigationState
 from advisor.tui.questions.node_groups import resolve_question_key
 from advisor.tui.questions.question import QuestionKind, WizardQuestion
-from advisor.tui.questions.route_screens import find_next_screen
+from advisor.tui.questions.route_screens import find_next_screen, mark_skipped
 from advisor.tui.questions.step_questions import (
     build_step_questions,
     list_route_steps,
@@ -39,14 +40,12 @@ from advisor.tui.widgets.summary import SummaryPane
 
 if TYPE_CHECKING:
     from advisor.evaluate import Evaluation
-    from advisor.model.design import Design
     from advisor.recommend import OptionRow
     from advisor.tui import WizardContext
     from advisor.tui.editing.open_design import OpenDesign
     from advisor.tui.screens.decide.node_group_editor import NodeGroupEditor
     from advisor.tui.widgets.frame import DesignHeader
 
-_QUIT_HINT: Final = "You are typing an answer. To quit, press Esc and then q."
 _WORKLOAD_QUESTIONS: Final = ("pods", "cpu-requests", "memory-requests")
 _FRAME_LINES: Final = 4
 """The header, the footer and the question's border."""
@@ -54,7 +53,6 @@ _NODES_LINES: Final = 17
 """With fewer lines than this, the Nodes screen covers the picture."""
 _PICTURE_LINES: Final = ((54, 31), (48, 26), (40, 17), (36, 14), (32, 12), (28, 9), (23, 7), (0, 0))
 """The lines that the picture keeps, by the least terminal height."""
-_WIDTH_WITH_ANSWERS: Final = 100
 
 
 class Row(Horizontal):
@@ -85,7 +83,7 @@ class DecideView(Horizontal):
         self.picture = PreviewPicture(work.quick_evaluation)
         self.answers = AnswerController(self.pane, work, look)
         self._results = Row(id="results")
-        self._summary = SummaryPane(work.quick_evaluation)
+        self._summary = SummaryPane(work.quick_evaluation, with_exclusions=False)
         self._previewer = OptionPreviewer(self, work.thread_session, self._show_previews)
         self._previews = Previews()
         self._previewed: tuple[WizardQuestion | None, Evaluation] | None = None
@@ -105,7 +103,7 @@ class DecideView(Horizontal):
     def on_resize(self) -> None:
         """Share the height between the question and the picture."""
         self._limit_question_height()
-        self._draw_answers()
+        self.overview.draw()
 
     def on_unmount(self) -> None:
         """Stop evaluating options."""
@@ -136,7 +134,6 @@ class DecideView(Horizontal):
 
     def draw(self, active: str | None = None) -> None:
         """Draw the answers and the current step's question with the key ``active``."""
-        self.answers.clear_outdated_effects()
         self.pane.show(self._build_questions(self.look.step), resolve_question_key(active))
         self._draw_question()
 
@@ -146,13 +143,14 @@ class DecideView(Horizontal):
         questions = build_step_questions(session.design, catalog, step, self.look.sight, marked)
         with_status = (add_answer_status(question, session) for question in questions)
         defaults = self.work.defaults
-        return [add_company_status(each, session.design, defaults) for each in with_status]
+        built = [add_company_status(each, session.design, defaults) for each in with_status]
+        return built if self.look.sight.everything else mark_skipped(built, self.work.given_tool)
 
     def _draw_question(self) -> None:
         """Draw what depends on the active question, and start to evaluate its options."""
         self._limit_question_height()
         pane, question = self.pane, self.pane.current
-        self._draw_answers()
+        self.overview.draw()
         known, evaluation = self._previewed, self.work.session.evaluation
         if known is None or known[0] != question or known[1] is not evaluation:
             self._previewed = question, evaluation
@@ -167,10 +165,6 @@ class DecideView(Horizontal):
             pane.update_state(previews=self._previews)
         self._draw_preview()
         self.screen.refresh_bindings()
-
-    def _draw_answers(self) -> None:
-        place = self.overview.draw()
-        self.pane.show_place(place if self.app.size.width < _WIDTH_WITH_ANSWERS else "")
 
     def _start_previews(self) -> None:
         if (question := self.pane.current) is not None:
@@ -194,7 +188,7 @@ class DecideView(Horizontal):
         route = list_route_steps(self.work.design, self.look.sight)
         if not any(question.decision for question in following) and self.look.step in route[:-1]:
             following = self._build_questions(route[route.index(self.look.step) + 1])
-        return next((question for question in following if question.decision), None)
+        return next((each for each in following if each.decision and not each.is_skipped), None)
 
     def _show_previews(self, question: WizardQuestion, previews: Previews) -> None:
         if question != self.pane.current:
@@ -225,6 +219,7 @@ class DecideView(Horizontal):
                 row = state.previews.rows.get(state.cursor)
         current = self.work.quick_evaluation
         shown = row.evaluation if row and row.evaluation and not row.is_current else current
+        self.overview.preview(None if shown is current else shown.design)
         question_id = question.decision.id if question and question.decision else ""
         # An option changes the design, which can have edits that the files do not take.
         before = current if shown is current else self.work.session.evaluation
@@ -235,9 +230,12 @@ class DecideView(Horizontal):
         title = "Requirements" if shown is current else "Requirements (preview)"
         set_border_title(self._summary, Content(title))
         if self.look.view == DECIDE:
-            is_said = shown is not current or self.pane.effect_phrases
-            change = () if is_said else self.look.change
-            self._header.show_figures(HeaderFigures(shown, shown is not current, change))
+            change = self.look.change if shown is current else ()
+            self._header.show_figures(
+                HeaderFigures(
+                    shown, shown is not current, change, names_exclusions=not self.has_picture
+                )
+            )
 
     def on_focused(self, event: messages.Focused) -> None:
         """Follow the pane to another question. The screen remembers it."""
@@ -264,8 +262,10 @@ class DecideView(Horizontal):
 
         if event.question.number:
             self._previewer.preview_typed(event.question, event.text, show)
-        else:  # a name can start with q, so the key cannot quit here
-            self.pane.update_state(hint=_QUIT_HINT if event.text == "q" else "")
+
+    def find_first_stop(self, step: Step) -> str | None:
+        """Return the key of the question at which Enter stops first; None if it skips all."""
+        return next((q.key for q in self._build_questions(step) if not q.is_skipped), None)
 
     def find_first_key(self, section: Section) -> str:
         """Return the key of a section's first question; empty if it has none."""
@@ -304,22 +304,26 @@ class DecideView(Horizontal):
         if not await self.answers.enter_text(question, event.text):
             return
         is_changed = self.work.design is not before
+        if is_changed and question.key == "vpc" and lacks_subnets(self.work.design):
+            from advisor.tui.screens.decide.prompts import prompt_for_subnets  # rarely needed
+
+            await prompt_for_subnets(self.app, self.work)
         if event.finished and is_changed:
             self._advance()
         elif event.finished:
             self.pane.advance()
         if is_changed and question.key in _WORKLOAD_QUESTIONS:
-            self._offer_resize(question, before)
+            self._offer_resize()
 
-    def _offer_resize(self, question: WizardQuestion, before: Design) -> None:
+    def _offer_resize(self) -> None:
         """Ask first, because such a design does not record which node counts are the user's."""
         if (offer := self.work.session.resize_offer) is None:
             return
         from advisor.tui.screens.dialogs import Ask, DialogChoice  # not for the first paint
 
         def resize(choice: str | None) -> None:
-            if choice == "resize" and self.work.accept_resize():
-                self.answers.show_effects(question, before)
+            if choice == "resize":
+                self.work.accept_resize()
 
         nodes = format_count(offer.node_count, "worker node")
         text = f"The workload now needs {nodes}. The design then costs {offer.cost_text}/month."
@@ -348,9 +352,7 @@ class DecideView(Horizontal):
         event.stop()
         from advisor.tui.screens.decide.prompts import prompt_for_answer  # not for the first paint
 
-        before = self.work.design
         if await prompt_for_answer(self.app, self.work, event.question):
-            self.answers.show_effects(event.question, before)
             self._advance()
 
     @in_background(exclusive=True, group="dialog")

@@ -1,268 +1,254 @@
-"""The form of the Export tab: the cluster's name, the folder, and the values to fill in."""
+"""The form of the Export tab. Enter walks from the tool down to the button that writes."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, ClassVar, Final
 
+from textual import work as in_background
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.containers import Grid, Horizontal, Vertical
+from textual.containers import VerticalScroll
 from textual.content import Content
 from textual.message import Message
 from textual.widget import Widget
-from textual.widgets import Input, Static
+from textual.widgets import Button, Checkbox, Input
 
-from advisor import decisions
+from advisor.actions.export.form_values import DOMAIN, can_go_without_domain
+from advisor.decisions.conditions import goes_without_domain
+from advisor.decisions.wording.field_titles import name_field
 from advisor.errors import AdvisorError
-from advisor.model.design import cluster_exists
-from advisor.session import apply_changes
-from advisor.tui.questions.answers import (
-    build_answer_changes,
-    describe_rejection,
-)
-from advisor.tui.questions.question import WizardQuestion, build_question
-from advisor.tui.rendering.theme import ERROR, WARNING
-from advisor.tui.screens.files.export_writing import (
-    check_output_path,
-    describe_output,
-    suggest_output,
-)
+from advisor.text import capitalize_first
+from advisor.tui.questions.answers import describe_rejection
+from advisor.tui.rendering.theme import ERROR
+from advisor.tui.screens.decide.prompts import prompt_for_subnets
+from advisor.tui.screens.export.form_answers import FOLDER, SUBNETS, FormAnswers
+from advisor.tui.screens.export.form_rows import ExportRow, FormButton, TextRow
+from advisor.tui.screens.export.notes import PLAIN_HTTP
+from advisor.tui.widgets.form import CheckField
 
 if TYPE_CHECKING:
-    from advisor.formats.writing import Export
     from advisor.tui.editing.open_design import OpenDesign
-    from advisor.tui.editing.placeholders import Placeholder
 
-NAME: Final = "name"
-FOLDER: Final = "folder"
-"""The one key of a field that is no path in the design."""
-
-
-class _PathInput(Input):
-    def check_consume_key(self, key: str, character: str | None) -> bool:
-        """Keep Find out of the footer, because Textual 8 passes no character for the slash."""
-        return key == "slash" or super().check_consume_key(key, character)
+TOOL: Final = "tool"
+WRITE: Final = "write"
+_NO_DOMAIN: Final = "no-domain"
 
 
-class ExportField(Horizontal):
-    """A label and its input."""
-
-    def __init__(self, key: str, title: str) -> None:
-        self.key, self.title, self.about = key, title, ""
-        self.label, self.input = Static(), _PathInput(compact=True)
-        self.is_example = False
-        self._accepted = ""
-        super().__init__(self.label, self.input)
-
-    @property
-    def new_text(self) -> str:
-        """What the user has typed in place of the accepted value; empty if nothing."""
-        text = self.input.value.strip()
-        return "" if text == self._accepted else text
-
-    def show(self, text: str, *, is_example: bool) -> None:
-        """Show the accepted value. Typed text stays unless that value has changed."""
-        self.is_example = is_example
-        self.label.update(Content.assemble(("✎ " if is_example else "  ", WARNING), self.title))
-        if text != self._accepted:
-            self._accepted = text
-            self.reset()
-
-    def reset(self) -> None:
-        """Drop the typed text."""
-        self.input.value = self._accepted
-
-
-class ExportForm(Vertical):
+class ExportForm(VerticalScroll, can_focus=False, inherit_bindings=False):
     """Each value is applied when its input is left. An empty input keeps the earlier value."""
 
-    SCOPED_CSS = False
-    DEFAULT_CSS = """
-    ExportForm { display: none; dock: top; height: auto; }
-    ExportForm Grid { height: auto; grid-size: 1; grid-rows: 1; grid-gutter: 0 2; }
-    .-roomy ExportForm Grid, .-vast ExportForm Grid { grid-size: 2; }
-    ExportField { height: 1; }
-    ExportField Input { width: 1fr; max-width: 64; background: $panel; }
-    ExportForm .form-status { margin-top: 1; }
-    """
     BINDINGS: ClassVar[list[BindingType]] = [
-        Binding("tab,down", "move(1)", show=False),
+        Binding("enter", "continue", "Continue", id="form.confirm"),
+        Binding("tab,down", "move(1)", "Next field", show=False, id="export.fill"),
         Binding("shift+tab,up", "move(-1)", show=False),
-        Binding("escape", "cancel", "Leave the form", key_display="Esc", id="export.leave_form"),
+        Binding("escape", "stop_typing", "Stop typing", key_display="Esc", id="export.leave_form"),
     ]
-    enter_label = "Next"
 
-    class Left(Message):
-        """The user has gone past the first or the last input, or pressed Escape."""
+    @dataclass
+    class Pressed(Message):
+        """The user wants another tool, or to write."""
 
-    class FolderChanged(Message):
-        """The next write goes to another path."""
+        key: str
 
-    def __init__(self, work: OpenDesign) -> None:
+    class Changed(Message):
+        """The focus, a value or the error has changed."""
+
+    def __init__(
+        self, work: OpenDesign, answers: FormAnswers, wait_for_rows: Callable[[], Awaitable[object]]
+    ) -> None:
         super().__init__(classes="pane")
-        self.fields: list[ExportField] = []
-        self._work = work
-        self._grid, self._status_line = Grid(), Static(classes="form-status")
-        self._export: Export | None = None
-        self._suggested_output = ""
-        self._examples: dict[str, str] = {}
-        """Why each value must be replaced, by path."""
-        self._filled: set[str] = set()
-        self._typed_output = ""
-        self._status, self._error = Content(), Content()
+        self._work, self._answers, self._wait_for_rows = work, answers, wait_for_rows
+        self.tool, self.button = FormButton(), FormButton()
+        self.rows = {
+            TOOL: ExportRow(TOOL, "Tool", self.tool),
+            WRITE: ExportRow(WRITE, "", self.button),
+        }
+        self.rows[WRITE].add_class("-main")
+        self.error = Content()
+        """Why the last value was rejected."""
+        self.verb = "Write"
+        """What the button does, for the footer."""
+        self._applying = asyncio.Lock()
+        """A click on the button both leaves an input and submits it."""
 
     def compose(self) -> ComposeResult:
-        """Create the grid of inputs and the lines below it."""
-        yield self._grid
-        yield self._status_line
+        """Create the rows that every export has."""
+        yield from self.rows.values()
 
     @property
-    def output(self) -> str:
-        """The folder or the file to write."""
-        return self._typed_output or self._suggested_output
+    def current_row(self) -> ExportRow:
+        """The row that has the focus, or else the button's."""
+        focused = (row for row in self.rows.values() if row.control is self.screen.focused)
+        return next(focused, self.rows[WRITE])
 
     @property
-    def focused_field(self) -> ExportField | None:
-        """The field that takes the keys, if any."""
-        return next((field for field in self.fields if field.input is self.screen.focused), None)
+    def enter_label(self) -> str:
+        """What Enter does."""
+        return self.verb if self.current_row.key == WRITE else "Continue"
 
-    def show(self, export: Export | None, placeholders: Sequence[Placeholder]) -> None:
-        """List the fields for ``export``. One that was filled in here stays, for corrections."""
-        self._export = export
-        self._suggested_output = suggest_output(self._work, export) if export else ""
-        self._examples = {each.path: each.reason for each in placeholders if each.fits_a_line}
-        earlier = {field.key: field for field in self.fields}
-        self.fields = [
-            earlier.pop(key) if key in earlier else self._add_field(key)
-            for key in self._list_keys()
-        ]
-        self._grid.remove_children(earlier.values())
-        order: list[Widget] = [*self.fields, *self._grid.children]  # removing takes a moment
-        self._grid.sort_children(key=order.index)
-        width = max((len(field.title) for field in self.fields), default=0)
-        for field in self.fields:
-            field.label.styles.width = width + 4  # with the mark and a gap
-        self._draw_fields()
+    def count_missing_values(self) -> int:
+        """Return how many values a write would lack. It accepts the suggestions."""
+        return sum(row.is_missing for row in self.rows.values())
 
-    def _list_keys(self) -> list[str]:
-        design = self._work.design
-        keys = [] if cluster_exists(design) else [NAME]
-        if self._export is not None and not self.app.is_web:
-            keys.append(FOLDER)
-        for decision in decisions.registry():
-            is_filled = decision.path in self._filled and decision.applies(design)
-            if decision.path != NAME and (is_filled or decision.path in self._examples):
-                keys.append(decision.path)
-        return keys
+    def focus_row(self, key: str) -> None:
+        """Give a row the next key."""
+        self.screen.set_focus(self.rows.get(key, self.rows[WRITE]).control)
 
-    def _add_field(self, key: str) -> ExportField:
-        title = {NAME: "Cluster name", FOLDER: "Folder"}.get(key) or self._build_question(key).title
-        field = ExportField(key, title)
-        self._grid.mount(field)
-        return field
+    def show(self) -> None:
+        """Draw a row for each value of ``answers``."""
+        keys = [TOOL, *self._answers.list_keys(), WRITE]
+        if DOMAIN in keys and can_go_without_domain(self._work.design):
+            keys.insert(keys.index(DOMAIN) + 1, _NO_DOMAIN)
+        if keys != list(self.rows):
+            self._replace_rows(keys)
+        for row in self.rows.values():
+            self._draw_value(row)
+        self._draw_labels()
 
-    def _build_question(self, path: str) -> WizardQuestion:
-        decision = decisions.find_decision_by_path(path)
-        assert decision is not None, path
-        return build_question(decision, self._work.design, self._work.session.catalog, None, None)
+    def _replace_rows(self, keys: Sequence[str]) -> None:
+        earlier, current = self.rows, self.current_row.key
+        self.rows = {
+            key: earlier.pop(key) if key in earlier else self._add_row(key) for key in keys
+        }
+        if current not in keys:
+            self.focus_row(TOOL)
+        self.remove_children(earlier.values())
+        order: list[Widget] = [*self.rows.values(), *self.children]  # removing takes a moment
+        self.sort_children(key=order.index)
 
-    def _draw_fields(self) -> None:
-        for field in self.fields:
-            if field.key == FOLDER:
-                assert self._export is not None, "only an export has a folder"
-                field.about = describe_output(self._export)
-                field.show(self.output, is_example=False)
-                continue
-            question = self._build_question(field.key)
-            reason = self._examples.get(field.key, "")
-            field.about = f"{question.why}\n{reason}".strip()
-            if reason:
-                field.input.placeholder = question.text or "not set"
-                field.show("", is_example=True)
-            else:
-                field.show(question.text, is_example=field.key == NAME and self._work.needs_name)
-
-    def show_status(self, status: Content) -> None:
-        """Show ``status`` below the inputs, while no value is rejected."""
-        self._status = status
-        self._draw_status()
-
-    def _draw_status(self) -> None:
-        if not any(field.new_text for field in self.fields):
-            self._error = Content()
-        self._status_line.update(self._error or self._status)
-
-    def focus_field(self, field: ExportField) -> None:
-        """Give ``field`` the next key."""
-        self.screen.set_focus(field.input)
-
-    def apply_fields(self) -> bool:
-        """Apply all typed text. If a value is rejected, go to it and return False."""
-        for field in self.fields:
-            if not self._apply(field):
-                self.focus_field(field)
-                return False
-        return True
-
-    def _apply(self, field: ExportField) -> bool:
-        try:
-            if field.key == FOLDER:
-                self._set_output(field.new_text or self.output)
-            elif field.new_text:
-                self._answer(field.key, field.new_text)
-        except AdvisorError as problem:
-            reason = describe_rejection(problem).removeprefix(f"{field.key}: ")
-            self._error = Content.styled(f"✖ {field.title}: {reason}", ERROR)
-            self._status_line.update(self._error)
-            return False
-        self._draw_fields()
-        field.reset()
-        self._draw_status()
-        return True
-
-    def _set_output(self, text: str) -> None:
-        check_output_path(text)
-        if text != self.output:
-            self._typed_output = text
-            self.post_message(self.FolderChanged())
-
-    def _answer(self, path: str, text: str) -> None:
-        design, question = self._work.design, self._build_question(path)
-        changes = build_answer_changes(
-            question, question.parse(text, design, self._work.session.catalog), design
-        )
-        self._work.session.evaluate(apply_changes(design, changes))
-        self._work.apply(changes, question.title)
-        self._filled.add(path)
-        self._examples.pop(path, None)
-
-    def action_move(self, direction: int) -> None:
-        """Apply the focused input, and go to the next or the previous one."""
-        field = self.focused_field
-        if field is None or not self._apply(field):
-            return
-        position = self.fields.index(field) + direction
-        if 0 <= position < len(self.fields):
-            self.focus_field(self.fields[position])
+    def _add_row(self, key: str) -> ExportRow:
+        if key == _NO_DOMAIN:
+            row = ExportRow(key, "", CheckField(key, "No domain yet"))
+            row.about = Content(PLAIN_HTTP)
+        elif key == SUBNETS:
+            row = ExportRow(key, name_field(key), FormButton())
         else:
-            self.post_message(self.Left())
+            row = TextRow(key, "Folder" if key == FOLDER else name_field(key))
+        self.mount(row)
+        return row
 
-    def action_cancel(self) -> None:
-        """Drop the text of the focused input, and leave the form."""
-        if field := self.focused_field:
-            field.reset()
-        self._draw_status()
-        self.post_message(self.Left())
+    def _draw_value(self, row: ExportRow) -> None:
+        if isinstance(row.control, CheckField):
+            with self.prevent(Checkbox.Changed):
+                row.control.value = goes_without_domain(self._work.design)
+        elif row.key not in (TOOL, WRITE):
+            text, row.about = self._answers.describe(row.key)
+            if isinstance(row, TextRow):
+                row.show(text)
+                text = row.text and text  # a suggestion counts until it is deleted
+            elif isinstance(row.control, FormButton):
+                row.control.label = Content(text or "Choose…")
+            row.is_missing = row.key in self._answers.missing and not text
+
+    def _draw_labels(self) -> None:
+        width, current = max(len(row.title) for row in self.rows.values()), self.current_row
+        for row in self.rows.values():
+            row.draw_label(width, is_current=row is current)
+
+    def on_descendant_focus(self) -> None:
+        """Move the cursor."""
+        self._draw_labels()
+
+    async def submit(self) -> bool:
+        """Apply every input. If a value is rejected, go to it and return False."""
+        for row in list(self.rows.values()):
+            if not await self._apply(row, accepts_suggestion=True):
+                self.focus_row(row.key)
+                return False
+        self._work.is_name_confirmed = True
+        return True
+
+    async def _apply(self, row: ExportRow, *, accepts_suggestion: bool = False) -> bool:
+        if not isinstance(row, TextRow):
+            return True
+        async with self._applying:
+            is_missing, self.error = row.key in self._answers.missing, Content()
+            try:
+                if row.text and row.is_edited:
+                    await self._answers.set_text(row.key, row.text)
+                elif row.text and is_missing and accepts_suggestion:
+                    await self._answers.accept_suggestion(row.key)
+            except AdvisorError as problem:
+                reason = describe_rejection(problem).removeprefix(f"{row.key}: ")
+                self.error = Content.styled(f"✖ {capitalize_first(reason)}", ERROR)
+            else:
+                if row.text or not is_missing:  # a suggestion that was deleted does not return
+                    row.reset()
+            self.show()
+            self.post_message(self.Changed())
+            return not self.error
+
+    def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
+        """Outside an input, Escape leaves the tab."""
+        return action != "stop_typing" or isinstance(self.current_row, TextRow)
+
+    @in_background()
+    async def action_continue(self) -> None:
+        """Accept the current row and go to the next one, or press the button."""
+        row = self.current_row
+        if row.key == WRITE:
+            self.post_message(self.Pressed(WRITE))
+            return
+        if row.key == SUBNETS and row.is_missing:
+            await prompt_for_subnets(self.app, self._work)
+            await self._wait_for_rows()  # some tools have an export only now
+        if await self._apply(row, accepts_suggestion=True):
+            if row.key == DOMAIN and self._work.design.load_balancing.domain:
+                row = self.rows.get(_NO_DOMAIN, row)  # that question is answered too
+            self._focus_beside(row, 1)
+
+    @in_background()
+    async def action_move(self, direction: int) -> None:
+        """Apply typed text, and go to the next or the previous row."""
+        row = self.current_row
+        if await self._apply(row):
+            self._focus_beside(row, direction)
+
+    def _focus_beside(self, row: ExportRow, direction: int) -> None:
+        keys = list(self.rows)
+        if row.key in keys:
+            self.focus_row(keys[(keys.index(row.key) + direction) % len(keys)])
+
+    @in_background()
+    async def action_stop_typing(self) -> None:
+        """Keep valid text, and go to the button, where every key is a command again."""
+        row = self.current_row
+        if not await self._apply(row) and isinstance(row, TextRow):
+            row.reset()
+            self.error = Content()
+            self.show()
+        self.focus_row(WRITE)
 
     def on_input_submitted(self, event: Input.Submitted) -> None:
-        """Go on, as Tab does."""
+        """Treat Enter in an input like Enter anywhere else."""
         event.stop()
-        self.action_move(1)
+        self.action_continue()
 
-    def on_input_blurred(self, event: Input.Blurred) -> None:
-        """Apply a value that a click leaves. The terminal's loss of focus leaves none."""
-        event.stop()
-        for field in self.fields:
-            if field.input is event.input and field.new_text and self.app.app_focus:
-                self._apply(field)
+    @in_background()
+    async def on_input_blurred(self, event: Input.Blurred) -> None:
+        """Apply a value that a click leaves. A dialog or another window leaves none."""
+        row = event.input.parent
+        is_left = self.app.app_focus and self.screen.is_active
+        if isinstance(row, TextRow) and row.is_edited and is_left:
+            await self._apply(row)
+
+    @in_background()
+    async def on_checkbox_changed(self, event: Checkbox.Changed) -> None:
+        """Go without a domain, or ask for one again."""
+        try:
+            await self._answers.set_without_domain(is_wanted=event.value)
+        except AdvisorError as problem:
+            self.notify(describe_rejection(problem), severity="warning", markup=False)
+        self.show()
+
+    @in_background()
+    async def on_button_pressed(self, event: Button.Pressed) -> None:
+        """Ask for the subnets, or report the press."""
+        key = next(row.key for row in self.rows.values() if row.control is event.button)
+        if key == SUBNETS:
+            await prompt_for_subnets(self.app, self._work)
+        else:
+            self.post_message(self.Pressed(key))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -34,8 +34,8 @@ class ExportPreview(NamedTuple):
     ready: ExportResult | None = None
     main: Source | None = None
     """The main file, or the diff."""
-    notes: Mapping[str, Sequence[str]] = {}
-    """What to know before writing, by topic."""
+    notes: Sequence[str] = ()
+    """What to know before writing."""
     is_edit: bool = False
     files: Sequence[ExportFile] = ()
     """All files of a new export. The README, which is last, is slow to render."""
@@ -91,8 +91,7 @@ def _preview_edits(work: OpenDesign, ready: ExportResult | None) -> ExportPrevie
         if (planned := work.original.preview_write_back(work.design)) is None:
             about = "The next dialog asks where the cluster's files are."
         else:
-            prefix = "On a running cluster: "
-            effects = [text.removeprefix(prefix) for text in describe_rollout_effects(planned)]
+            effects = list(describe_rollout_effects(planned))
             diff, unwritten = planned.diff, list(map(describe_unwritten_change, planned.unwritten))
             about = about if diff else "There are no changes to write. Problems lists the fixes."
     except AdvisorError as error:
@@ -104,15 +103,9 @@ def _preview_edits(work: OpenDesign, ready: ExportResult | None) -> ExportPrevie
 
 def _collect_notes(
     ready: ExportResult | None, effects: Sequence[str], unwritten: Sequence[str] = ()
-) -> dict[str, Sequence[str]]:
-    notes: dict[str, Sequence[str]] = {
-        "Effects on the running cluster": effects,
-        "Changes that the files cannot hold": unwritten,
-        "Kubernetes version": ready.version_warnings if ready else [],
-        "Guessed pod size": [ready.guessed_capacity] if ready else [],
-        "About your file": [ready.warning] if ready else [],
-        "Imported by an earlier release": [describe_outdated_values(ready.outdated)]
-        if ready
-        else [],
-    }
-    return {title: texts for title, texts in notes.items() if any(texts)}
+) -> list[str]:
+    notes = [*effects, *unwritten]
+    if ready is not None:
+        notes += (*ready.version_warnings, ready.guessed_capacity, ready.warning)
+        notes.append(describe_outdated_values(ready.outdated))
+    return [note for note in notes if note]

@@ -1,27 +1,23 @@
-"""The text of the Export page's rows. The page adds what Enter does."""
+"""The rows of the Export page's lists. ``details`` adds what Enter does."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from functools import partial
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
-from advisor.actions.problems import Problem, ProblemKind
-from advisor.decisions.conditions import describe_stack
-from advisor.decisions.wording.field_titles import name_field
+from advisor.changes.update_behavior import is_irreversible
+from advisor.compare import format_decision_value
+from advisor.decisions import Decision, get_answer, list_applicable_decisions
+from advisor.decisions.wording.field_titles import name_setting
 from advisor.formats.coverage import Coverage
 from advisor.formats.exporting.folder import list_approximations, list_manual_steps
 from advisor.recommend.recommender import list_architecture_questions
-from advisor.report.problems import name_problem
-from advisor.report.wording.scenarios import describe_unprotected
-from advisor.rules import Severity
 from advisor.text import format_count, format_whole_dollars, join_words
 from advisor.tui.decision.consequences import gives_up_external_etcd, list_consequences
 from advisor.tui.problems.rule_text import render_rule_text
-from advisor.tui.rendering.problem_marks import render_problem_counts
 from advisor.tui.rendering.theme import (
     CHOSEN,
     ERROR,
@@ -29,11 +25,9 @@ from advisor.tui.rendering.theme import (
     MUTED,
     OPEN,
     RECOMMENDED,
-    SEVERITY_SYMBOLS,
     SUCCESS,
     TICKED,
     UNTICKED,
-    WARNING,
     render_finding_counts,
 )
 from advisor.tui.widgets.row_page import PageRow, Source, build_heading
@@ -41,13 +35,10 @@ from advisor.tui.widgets.row_page import PageRow, Source, build_heading
 if TYPE_CHECKING:
     from advisor.actions.export.addon_checklist import AddonPrice, OptionalAddon
     from advisor.actions.export.tool_choice import ToolOption, ToolRecommendation
-    from advisor.evaluate import Evaluation
     from advisor.formats.writing import Export, ExportFile
     from advisor.model.design import Design
     from advisor.recommend import OptionRow
-    from advisor.tui.editing.placeholders import Placeholder
 
-GO_TO_QUESTION: Final = "go to the question"
 _GAP: Final = PageRow("", Content())
 _MAX_CHANGES: Final = 2
 _MAX_CHANGES_IN_FULL: Final = 5
@@ -74,17 +65,13 @@ def render_star(reason: str) -> Content:
     return Content.assemble((f"{RECOMMENDED} ", f"bold {SUCCESS}"), reason)
 
 
-def render_fold_mark(*, is_open: bool) -> Content:
-    """Render the mark before a section or a folder."""
-    return Content.styled("- " if is_open else "+ ", MUTED)
-
-
 def _render_effect(row: OptionRow) -> Content:
     """Render what an answer does to the cost, the findings and the other settings."""
     cost = f"{row.cost_text}/month ({row.change_text or 'no change'})"
     changes = _describe_dependent_changes(row)
     return join_lines(
-        Content("  ").join([Content.styled(cost, "bold"), *list_consequences(row)]),
+        Content.styled(cost, "bold"),
+        *list_consequences(row),
         Content.styled(changes and f"Also changes {changes}", MUTED),
     )
 
@@ -134,7 +121,6 @@ def build_tool_row(tool: ToolOption, advice: ToolRecommendation | None, *, chose
         value,
         title=tool.option.label,
         about=join_lines(lead, _render_effect(row) if row else ""),
-        preview=row.evaluation if row else None,
     )
 
 
@@ -165,7 +151,6 @@ def build_addon_row(
         addon.purpose,
         addon.title,
         join_lines(*lines, Content.styled(addon.why, MUTED)),
-        preview=effect.evaluation if effect else None,
     )
 
 
@@ -177,66 +162,30 @@ def build_blocked_addon_row(addon: OptionalAddon) -> PageRow:
     return row._replace(note="", value=Content.styled("not available", FAINT), about=about)
 
 
-def build_placeholder_row(placeholder: Placeholder) -> PageRow:
-    """Build the row of a value that the form cannot take."""
-    label = Content.assemble(("✎ ", WARNING), placeholder.title)
-    row_id = f"placeholder-{placeholder.path or placeholder.title}"
-    return PageRow(row_id, label, title=placeholder.title, about=Content(placeholder.reason))
+def iter_note_rows(export: Export) -> Iterator[PageRow]:
+    """Yield the settings that the files leave to the user, and those that they cannot match."""
+    yield from add_heading("Manual steps", map(_build_note_row, list_manual_steps(export)))
+    approximations = map(_build_note_row, list_approximations(export))
+    yield from add_heading("Not exactly as designed", approximations)
 
 
-def build_problems_row(problems: Sequence[Problem], evaluation: Evaluation) -> PageRow | None:
-    """Build one row for the errors and warnings that Problems lists."""
-    serious = [problem for problem in problems if problem.kind <= ProblemKind.WARNING]
-    unprotected = describe_unprotected(evaluation.scenarios)
-    if not (serious or unprotected):
-        return None
-    title = format_count(len(serious), "open problem") if serious else "Unprotected workloads"
-    about = join_lines(unprotected, *map(name_problem, serious))
-    counts = render_problem_counts(serious)
+def _build_note_row(entry: Coverage) -> PageRow:
+    title = name_setting(entry.path)
     return PageRow(
-        "problems", Content.assemble(("→ ", MUTED), title), counts, title=title, about=about
+        entry.path,
+        Content(title),
+        title=title,
+        about=Content(f"{title}: {entry.note.removesuffix('.')}."),
     )
 
 
-def build_text_row(row_id: str, label: Content, about: str, items: Sequence[str]) -> PageRow:
-    """Build a row whose preview lists ``items`` in full."""
-    source = partial(Source, "In full", "\n\n".join(items))
-    return PageRow(row_id, label, title=label.plain[2:], about=Content(about), source=source)
-
-
-def build_stack_row(design: Design) -> PageRow:
-    """Build the warning for a self-managed control plane that CloudFormation creates."""
-    title = "Never booted on AWS"
-    symbol, style = SEVERITY_SYMBOLS[Severity.ADVICE]  # as in Problems
-    label = Content.assemble((f"{symbol} ", style), title)
-    return PageRow("stack-gaps", label, title=title, about=Content(describe_stack(design)))
-
-
-def iter_note_rows(export: Export) -> Iterator[PageRow]:
-    """Yield the rows of the settings that the files leave to the user, or only approximate."""
-    if steps := list_manual_steps(export):
-        about = "The export does not do these steps for you. The README lists them too."
-        yield _build_note_row("☐ ", "manual step", about, steps)
-    if settings := list_approximations(export):
-        about = "The files cannot match these settings exactly. COVERAGE.md lists them too."
-        yield _build_note_row("≈ ", "approximated setting", about, settings)
-
-
-def _build_note_row(symbol: str, noun: str, about: str, entries: Sequence[Coverage]) -> PageRow:
-    label = Content.assemble((symbol, MUTED), format_count(len(entries), noun))
-    return build_text_row(noun, label, about, _list_notes(entries))
-
-
-def _list_notes(entries: Sequence[Coverage]) -> list[str]:
-    """Return one line for each entry, as the README has, so that the counts agree."""
-    lines = []
-    for entry in entries:
-        group = entry.path.partition("[")[2].partition("]")[0]
-        title = name_field(entry.path)
-        if group and title != entry.path:
-            title += f" ({group})"
-        lines.append(f"{title}: {entry.note.removesuffix('.')}.")
-    return lines
+def list_irreversible_answers(design: Design) -> dict[Decision, str]:
+    """Return the answers that are hard or impossible to change on a running cluster."""
+    return {
+        decision: format_decision_value(decision, design)
+        for decision in list_applicable_decisions(design)
+        if is_irreversible(design, decision.path) and get_answer(decision, design) is not None
+    }
 
 
 def preview_file(file: ExportFile) -> Source:
@@ -245,9 +194,8 @@ def preview_file(file: ExportFile) -> Source:
 
 
 def iter_file_rows(files: Sequence[ExportFile], open_folders: Collection[str]) -> Iterator[PageRow]:
-    """Yield the tree of the exported files."""
-    *others, readme = files
-    return _iter_folder_rows([readme, *others], "", open_folders)
+    """Yield the tree of the exported files. The last one, the README, leads."""
+    return _iter_folder_rows([*files[-1:], *files[:-1]], "", open_folders)
 
 
 def _iter_folder_rows(
@@ -265,7 +213,7 @@ def _iter_folder_rows(
             Content(f"{indent}  {name}"),
             note=format_count(len(file.text.splitlines()), "line"),
             about=Content(file.about),
-            source=partial(preview_file, file),
+            source=preview_file(file),
         )
     for name, contents in folders.items():
         row_id = f"file:{prefix}{name}"
@@ -273,11 +221,11 @@ def _iter_folder_rows(
         listing = "\n".join(file.name.removeprefix(prefix + name) for file in contents)
         yield PageRow(
             row_id,
-            Content.assemble(indent, render_fold_mark(is_open=is_open), (name, "bold")),
+            Content.assemble(indent, ("- " if is_open else "+ ", MUTED), (name, "bold")),
             note=format_count(len(contents), "file"),
             about=Content(f"This folder has {format_count(len(contents), 'file')}."),
-            source=partial(Source, prefix + name, listing),
-            is_fold=True,
+            source=Source(prefix + name, listing),
+            is_switch=True,
         )
         if is_open:
             yield from _iter_folder_rows(contents, prefix + name, open_folders)

@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from itertools import dropwhile
-from pathlib import PurePath
 from typing import Final
 
 from textual.content import Content
 
-from advisor.formats.steps.command_blocks import CONTINUE_ON_SUCCESS, format_steps
-from advisor.formats.steps.lines import Command
+from advisor.formats.steps.command_blocks import CONTINUE_ON_SUCCESS
 from advisor.formats.steps.summary import ListedStep
-from advisor.report.changes.export_changes import ApplyCommand
 from advisor.tui.rendering.command_steps import (
     CommandBlock,
     list_block_titles,
@@ -22,38 +17,30 @@ from advisor.tui.rendering.command_steps import (
     split_blocks,
 )
 from advisor.tui.rendering.theme import MUTED
-from advisor.tui.screens.export.rows import join_lines
+from advisor.tui.screens.export.rows import add_heading, join_lines
+from advisor.tui.screens.files.export_writing import WriteOutcome
 from advisor.tui.widgets.row_page import PageRow, Source
 
-_COMMENT_WIDTH: Final = 64
 _RUN_SCRIPT: Final = "Run the script for these steps"
 _AFTER_SUCCESS: Final = "Continue only if the previous commands succeeded."
 _NOT_DEPLOYED: Final = "k8s-advisor deploys nothing. Run these commands yourself."
 
 
-def preview_steps(steps: Sequence[str], guide: str) -> Source:
-    """Return all steps as one text. ``guide`` is the file that explains them."""
-    title = f"Next commands (see {PurePath(guide).name})" if guide else "Next commands"
-    return Source(title, "\n".join(format_steps(steps, _wrap_as_comment, indent="")), "shell")
-
-
-def find_apply_command(steps: Sequence[str]) -> str:
-    """Return the call of ``apply.sh`` with which ``steps`` start; empty if they have others."""
-    first = next((line for line in steps if isinstance(line, Command)), None)
-    return first if isinstance(first, ApplyCommand) else ""
-
-
-def describe_script(steps: Sequence[str]) -> str:
-    """Name the script that runs ``steps``; empty if they are commands to paste."""
-    if command := find_apply_command(steps):
-        return f"Next, run {command}"
-    listed = dropwhile(lambda line: not isinstance(line, ListedStep), steps)
-    script = next((line for line in listed if isinstance(line, Command)), None)
-    return f"To change the running cluster, run {script}" if script else ""
-
-
-def _wrap_as_comment(prose: str) -> list[str]:
-    return textwrap.wrap(prose, _COMMENT_WIDTH, initial_indent="# ", subsequent_indent="# ")
+def list_step_rows(
+    outcome: WriteOutcome | None,
+    rollouts: Sequence[Sequence[str]],
+    copy: Callable[[str, str], object],
+) -> list[PageRow]:
+    """List the steps of each write. Those of an edit stay, because the next starts from them."""
+    writes = {}
+    for number, steps in enumerate(rollouts, 1):
+        writes[f" of write {number}" if len(rollouts) > 1 else ""] = steps
+    if outcome is not None and outcome.steps not in rollouts:
+        writes[" of the export" if rollouts else ""] = outcome.steps
+    listed = []
+    for suffix, steps in writes.items():
+        listed += add_heading(f"Next steps{suffix}", iter_step_rows(steps, suffix, copy))
+    return listed
 
 
 def iter_step_rows(
@@ -70,7 +57,7 @@ def iter_step_rows(
             title=title or f"Step {position + 1}",
             about=_describe_block(block, title),
             action=("copy the commands", partial(copy, block.text, name)),
-            source=partial(Source, "Commands", block.text, "shell"),
+            source=Source("Commands", block.text, "shell"),
         )
         if any(isinstance(line, ListedStep) for line in block.prose):
             yield from _iter_script_rows(block, row, title or _RUN_SCRIPT)

@@ -201,7 +201,9 @@ async def _save_to(
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot save the design", problem)
         return False
-    app.notify(f"Saved: {saved.path}", timeout=4, markup=False)
+    app.notify(
+        f"Saved: {saved.path}\nTo try a variant in a copy, press d.", timeout=6, markup=False
+    )
     if displaced := saved.describe_displaced():
         app.notify(displaced, timeout=10, markup=False)
     return True

@@ -29,13 +29,10 @@ from advisor.actions.export.plan import (
     plan_export,
 )
 from advisor.actions.export.tool_choice import describe_target
-from advisor.actions.export_history.placeholders import had_placeholders
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.exporting.folder import README, find_first_step, list_creation_steps
-from advisor.formats.exporting.readme_sections import CREATE_HEADING
 from advisor.formats.steps.lines import Command
 from advisor.inputs.overlap import list_input_files
-from advisor.model.design import cluster_exists
 from advisor.report.changes.export_changes import (
     awaits_creation,
     describe_changed_files,
@@ -44,10 +41,10 @@ from advisor.report.changes.export_changes import (
     list_apply_steps,
 )
 from advisor.report.export import describe_existing_files
+from advisor.report.missing_values import list_fill_steps
 from advisor.store.files import format_path
 from advisor.store.output_folder import EditedFilesError
 from advisor.store.user_files import describe_copy, reject_input, replace_file
-from advisor.text import format_count
 from advisor.tui.screens.dialogs import (
     CANCEL,
     Ask,
@@ -66,15 +63,14 @@ if TYPE_CHECKING:
     from advisor.actions.editing.write_back import WriteBack
     from advisor.actions.export.folder import FolderUpdate
     from advisor.actions.export.request import ExportRequest
-    from advisor.catalog import Catalog
     from advisor.formats.writing import Export
-    from advisor.model.design import Design
     from advisor.report.record.contents import DecisionRecord
     from advisor.store.designs import DesignStore, SavedDesignFile
     from advisor.tui.editing.open_design import OpenDesign
 
 DOWNLOADED: Final = "Files downloaded"
 UNCHANGED: Final = "Nothing to write"
+_MOST_COMMANDS_IN_TEXT: Final = 2
 _LONGEST_RENDER_SECONDS: Final = 120
 
 
@@ -85,13 +81,14 @@ class WriteOutcome(NamedTuple):
     notes: tuple[str, ...] = ()
     steps: tuple[str, ...] = ()
     """Prose and ``Command`` lines."""
-    guide: str = ""
-    """The file that explains the commands."""
     headline: str = "Files written"
-    cases: tuple[tuple[str, tuple[str, ...]], ...] = ()
-    """If the cluster may or may not exist, the name and steps of each case, the likelier first."""
     output: str = ""
-    """The folder or the file of an export, as the user named it."""
+    """The folder or the file that stood in the form."""
+
+    @property
+    def has_several_commands(self) -> bool:
+        """Whether the steps need a list, and do not fit beside the form."""
+        return sum(isinstance(line, Command) for line in self.steps) > _MOST_COMMANDS_IN_TEXT
 
 
 def suggest_output(work: OpenDesign, export: Export) -> str:
@@ -154,7 +151,6 @@ async def write_export(
     export, request = ready.export, work.original.build_export_request()
     expanded = os.path.expanduser(output)  # noqa: PTH111 - a Path drops the final slash
     path = Path(expanded)
-    is_uncreated = work.storage.is_creation_answered and not cluster_exists(work.design)
     notes: list[str] = []
     update: FolderUpdate | None = None
     try:
@@ -176,34 +172,28 @@ async def write_export(
         await show_error_dialog(app, "Cannot write the export", problem)
         return None
     commands = () if is_deployed else _list_next_commands(export, path, folder=update is not None)
-    cases: tuple[tuple[str, tuple[str, ...]], ...] = ()
-    if update and not is_uncreated:
-        cases = _list_cases(update, path, commands, work.design, request.catalog)
-    if cases:
-        name, steps = cases[0]
-        commands = (f"For {name}:", *steps)
-    elif update and not (awaits_creation(update) or update.new_cluster_reasons):
-        plan = format_apply_command(export, path, "--plan")
-        commands = ("List any steps that earlier exports have left pending.", plan) if plan else ()
     if update:
+        commands = _list_folder_steps(update, path, commands)
         work.storage.note_next_steps(commands)
-    guide = str(path / README) if update else path.name
-    status = f"✓ Written: {path.absolute()}"
-    return WriteOutcome(status, tuple(notes), commands, guide, cases=cases, output=output)
+    return WriteOutcome(f"✓ Written: {format_path(path)}", tuple(notes), commands)
 
 
-def _list_cases(
-    update: FolderUpdate, path: Path, creation: tuple[str, ...], design: Design, catalog: Catalog
-) -> tuple[tuple[str, tuple[str, ...]], ...]:
-    """Only the user knows whether the earlier export was deployed, so both cases have steps."""
-    if not (steps := list_apply_steps(update, path)):
-        return ()
-    running, new = ("a running cluster", steps), ("a new cluster", creation)
-    if cluster_exists(design) or not creation:
-        return (running,)
-    if had_placeholders(update.export.target, update.earlier_design, catalog):
-        return new, running
-    return running, new
+def _list_folder_steps(
+    update: FolderUpdate, path: Path, creation: tuple[str, ...]
+) -> tuple[str, ...]:
+    """Return what follows a write to a folder. If the cluster may exist, both cases have steps."""
+    export = update.export
+    change = () if update.is_uncreated else list_apply_steps(update, path)
+    if change:
+        change = ("For a running cluster:", *change)
+    if export.missing_values and export.holds_design:
+        return *change, *list_fill_steps(export, path)
+    if creation and (awaits_creation(update) or update.new_cluster_reasons):
+        return (*change, "For a new cluster:", *creation) if change else creation
+    plan = format_apply_command(export, path, "--plan")
+    if change or plan is None:
+        return change
+    return "List any steps that earlier exports have left pending.", plan
 
 
 async def _edit_same_cluster(
@@ -337,7 +327,7 @@ async def _render_page(app: App[Any], noun: str, render: Callable[[], str]) -> s
 def _list_next_commands(export: Export, path: Path, *, folder: bool) -> tuple[str, ...]:
     """Return the commands that deploy what was written to ``path``."""
     if folder and (command := format_apply_command(export, path, "--create")):
-        return CREATE_HEADING, f"First read {README}. The script asks before it starts.", command
+        return f"Read {README}, and then create the cluster:", command
     if folder:
         steps = list_creation_steps(export)
         return (
@@ -355,7 +345,7 @@ def _list_next_commands(export: Export, path: Path, *, folder: bool) -> tuple[st
 
 
 async def _accepts_errors(app: App[Any], ready: ExportResult) -> bool:
-    text = f'See the {format_count(len(ready.refused), "error")} under "Before you deploy".'
+    text = "\n".join(error.message for error in ready.refused)
     return await confirm(app, f"{ready.refusal}.", text, "Write anyway")
 
 

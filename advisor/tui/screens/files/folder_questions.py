@@ -1,12 +1,15 @@
-"""The dialogs that lead from a design to the one in its exported folder."""
+"""The dialogs about an exported folder: whether its cluster exists, and which design to edit."""
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.errors import AdvisorError
+from advisor.formats.writing import export
 from advisor.model.documents.folder_design import list_different_fields
 from advisor.recommend.main_answers import compare_main_answers
+from advisor.session import Session
 from advisor.text import format_count
 from advisor.tui.screens.dialogs import Ask, DialogChoice, show_error_dialog
 from advisor.tui.screens.files.design_files import confirm_close
@@ -17,8 +20,9 @@ if TYPE_CHECKING:
     from advisor.actions.linked_folder import LinkedFolder
     from advisor.tui.editing.open_design import OpenDesign
 
-_NOT_CREATED: Final = DialogChoice("no", "n", "Not yet: instance types and CIDRs can still change")
+_NOT_CREATED: Final = DialogChoice("no", "n", "Not yet: its name, nodes and CIDRs can still change")
 _CREATED: Final = DialogChoice("yes", "y", "Yes: edit the folder's design, which keeps its nodes")
+_RUNNING: Final = DialogChoice("yes", "y", "Yes: it keeps its name and its nodes")
 _OPEN_FOLDER: Final = DialogChoice("folder", "f", "Open the folder's design")
 _OPEN_COPY: Final = DialogChoice("copy", "s", "Stay in the saved copy")
 
@@ -38,6 +42,33 @@ async def ask_whether_created(app: App[Any], work: OpenDesign, folder: LinkedFol
     if answer == _CREATED.id and (is_in_folder or await confirm_close(app, work)):
         return True
     raise AdvisorError("The edit was cancelled.")
+
+
+async def ask_about_draft(app: App[Any], work: OpenDesign) -> bool:
+    """If the open folder has missing values, ask whether it was deployed, and return True.
+
+    The values prove nothing, because a pipeline can fill them into a copy of the files.
+    """
+    missing = await work.compute(partial(_list_missing_titles, work.export_target))
+    if missing:
+        title = f'Was the cluster "{work.design.name}" created?'
+        text = f"This folder still lacks these values: {', '.join(missing)}."
+        if (
+            await app.push_screen_wait(
+                Ask(title, text, (_NOT_CREATED, _RUNNING), selected=_RUNNING.id)
+            )
+            == _NOT_CREATED.id
+        ):
+            work.mark_uncreated()
+    return bool(missing)
+
+
+def _list_missing_titles(target: str, session: Session) -> list[str]:
+    try:
+        exported = export(target, session.design, session.catalog)
+    except AdvisorError:  # the Export tab reports it
+        return []
+    return [value.title for value in exported.missing_values]
 
 
 async def offer_newer_folder(app: App[Any], work: OpenDesign, folder: LinkedFolder) -> None:

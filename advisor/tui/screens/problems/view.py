@@ -85,7 +85,9 @@ class ProblemsView(Vertical):
         self._work, self._opening = work, opening
         self.list = ProblemList()
         self.picture = PreviewPicture(work.quick_evaluation, widget_id="fix-picture")
-        self._summary = SummaryPane(work.quick_evaluation, with_findings=False)
+        self._summary = SummaryPane(
+            work.quick_evaluation, with_findings=False, with_exclusions=False
+        )
         self._text = Static()
         self._change = ScrollPane(self._text, id="change", classes="pane")
         self._searched: Evaluation | None = None

@@ -82,7 +82,7 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
     def compose_body(self) -> ComposeResult:
         """Create the form, and a pane where the designs will be."""
         self._space_questions()  # the first frame precedes the first resize
-        yield build_banner(self._heading, "You can change every answer later.")
+        yield build_banner(self._heading, "You can change answers later.")
         with Vertical(id="new-design"):
             with Horizontal(id="needs"):
                 yield self._form
@@ -159,7 +159,7 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
 
     def list_minor_keys(self) -> tuple[str, ...]:
         """The way to the presets must stay in view."""
-        return ("propose.quit", "propose.read_vpc")
+        return ("form.choose_next", "form.other_box", "propose.details", "propose.read_vpc")
 
     def take_focus(self) -> None:
         """Focus the form."""
@@ -242,7 +242,7 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
     @work(exclusive=True, group="dialog")
     async def action_read_vpc(self) -> None:
         """Ask for a CIDR or an existing VPC, in which every design then lies."""
-        from advisor.tui.screens.vpc_choice import TypedVpc, prompt_for_vpc  # rarely needed
+        from advisor.tui.screens.vpc_choice import TypedVpc, build_cidr_dialog, prompt_for_vpc
 
         async def accept(selection: VpcSelection) -> None:
             self._form.set_vpc(selection.vpc.id, selection.vpc.region)
@@ -250,7 +250,13 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
 
         assert self._search_context is not None
         form, region = self._form, self._form.chosen_region
-        typed = TypedVpc(form.vpc_text, lambda text: form.set_vpc(text, region))
+
+        async def ask() -> bool:
+            if text := await self.app.push_screen_wait(build_cidr_dialog(form.vpc_text)):
+                form.set_vpc(text, region)
+            return bool(text)
+
+        typed = TypedVpc("Use your CIDR or an existing VPC", "Type a CIDR or a VPC ID", ask)
         await prompt_for_vpc(self.app, region, self._search_context.catalog, accept, typed)
 
     def action_details(self) -> None:

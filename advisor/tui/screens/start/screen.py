@@ -73,7 +73,7 @@ class StartScreen(WizardScreen[None]):
         declare_action("presets", "Presets", "start.new"),
         Binding("o", "app.open_file", "Open a file", id="start.file"),
         Binding("d", "duplicate", "Duplicate", id="start.duplicate"),
-        Binding("right", "rename", "Rename", id="start.rename"),
+        Binding("n,right", "rename", "Rename", id="start.rename"),
         Binding("x", "delete", "Delete", id="start.discard"),
         Binding("u", "undo", "Undo delete", id="start.undo"),
         Binding("c", "compare", "Compare", id="start.compare"),
@@ -173,8 +173,8 @@ class StartScreen(WizardScreen[None]):
         return action == "delete" and item.recovery is not None
 
     def list_minor_keys(self) -> tuple[str, ...]:
-        """The list has a row for each of these but Quit."""
-        return ("start.file", "start.questions", "start.quit", "start.compare")
+        """The list has a row for each of these."""
+        return ("start.file", "start.questions", "start.compare")
 
     @property
     def enter_label(self) -> str:

@@ -46,7 +46,7 @@ def test_a_host_in_the_vpc_is_admitted(target, path):
 def test_the_scripts_stop_without_the_cidr_of_a_connected_network(target, path):
     exported = export_private(target, path)
     assert FIELD in {placeholder.field for placeholder in exported.placeholders}
-    assert f"problem {FIELD}: " in list_text(exported)["common.sh"]
+    assert "problem 'Connected network CIDRs:' " in list_text(exported)["common.sh"]
 
 
 @pytest.mark.slow(except_first=True)
