@@ -54,6 +54,10 @@ class KopsCluster(NamedTuple):
         """Return the command that writes admin credentials to the kubeconfig."""
         return self.call("export kubeconfig --admin")
 
+    def compare_release(self) -> Call:
+        """Return the call that warns if another kops release last updated the cluster."""
+        return self.call_function("warn_of_other_kops")
+
     def replace(self, files: Iterable[Word], *, adds_groups: bool = False) -> Step:
         """Return the step that stores manifests. With ``adds_groups``, it also adds a cluster."""
         main = call_program("kops", "replace", *(word for file in files for word in ("-f", file)))

@@ -38,6 +38,7 @@ def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: His
         design.placement.region,
         set_up=[Step("", [cluster.log_in()], phase=Phase.CHANGE)],
         store_manifests=cluster.replace([draft.file()], adds_groups=True),
+        mirror_assets=list(_mirror_assets(draft, cluster)),
         prepare_instances=list(_prepare_instances(draft, cluster)),
         install_gateway_crds=call_program(
             "env", "API_WAIT_SECONDS=900", f"./{INSTALL}", "gateway-api-crds"
@@ -54,7 +55,7 @@ def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: His
             *plan.notes,
         ],
         environment=build_environment(design),
-        lifecycle=Lifecycle(exists, cluster.log_in()),
+        lifecycle=Lifecycle(exists, cluster.log_in(), inspections=[cluster.compare_release()]),
     )
 
 
@@ -73,13 +74,17 @@ def _keep_etcd_members(
     return texts
 
 
-def _prepare_instances(draft: KopsExportContext, cluster: KopsCluster) -> Iterator[Step]:
+def _mirror_assets(draft: KopsExportContext, cluster: KopsCluster) -> Iterator[Step]:
     design = draft.design
     if mirrors_assets(design):
         assets = cluster.call("get assets")
         needs = [Prose(text, Consent.REVIEW) for text in isolation.describe_mirror_needs(design)]
         parts: list[Call | Prose] = [assets, *needs, assets.extend("--copy")]
         yield Step("Mirror the files and container images", parts, "kops get assets --copy")
+
+
+def _prepare_instances(draft: KopsExportContext, cluster: KopsCluster) -> Iterator[Step]:
+    design = draft.design
     if isolation.creates_endpoints(design):
         why = "Nodes need the VPC endpoints to boot, so the network and the endpoints come first."
         options = ("--phase", "network", "--yes", "--create-kube-config=false")

@@ -24,6 +24,36 @@ require_unused_name() {
 # CREATE is empty while apply.sh resumes, and not set in pasted commands.
 is_first_attempt() { if [ -n "${CREATE-yes}" ]; then echo yes; else echo no; fi; }
 
+# can_preview_subnets NAME...: whether they exist. A new cluster has no NLB that would need them.
+can_preview_subnets() {
+  local existing name
+  [ -n "${CREATE-}" ] && echo yes && return
+  existing=$(run_aws ec2 describe-subnets --filters "Name=tag:KubernetesCluster,Values=$CLUSTER" \
+    --output text --query "Subnets[].Tags[?Key=='Name'].Value") || return
+  for name in "$@"; do
+    contains_word "$existing" "$name.$CLUSTER" || { echo no && return; }
+  done
+  echo yes
+}
+
+# warn_of_other_kops OPTION...: each node's user data names the release. If kops cannot read the
+# last one from the state store, it prints a sentence in its place and succeeds.
+warn_of_other_kops() {
+  local versions installed last
+  versions=$(kops version --short --server "$@") || return
+  installed=${versions%%$'\n'*} last=${versions##*$'\n'}
+  if [[ $last != [0-9]* ]]; then
+    echo "Warning: cannot tell which kops last updated $CLUSTER." \
+      "Unless it was $installed, every node is replaced." >&2
+  elif ! pipe_text "$last"$'\n'"$installed" sort -C -t . -k 1,1n -k 2,2n -k 3,3n; then
+    echo "Warning: kops $last last updated $CLUSTER, so kops $installed rejects the update." \
+      "Install kops $last." >&2
+  elif [ "$last" != "$installed" ]; then
+    echo "Warning: kops $last last updated $CLUSTER, so kops $installed replaces every node," \
+      "including the control plane." >&2
+  fi
+}
+
 # run_if_exported SCRIPT ARGUMENT...
 run_if_exported() { [ ! -f "$1" ] || "$@"; }
 

@@ -32,6 +32,7 @@ from advisor.formats.kops.planner.group_removal import remove_instance_groups
 from advisor.formats.kops.planner.keys import store_missing_keys
 from advisor.formats.kops.planner.rolling_updates import force_rolls, roll_one_at_a_time
 from advisor.formats.kops.planner.state import ClusterState
+from advisor.formats.kops.planner.subnets import add_new_subnets
 from advisor.formats.kops.specs import index_instance_groups
 from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.step import Consent, Notice, Once, Phase, Prose, Step
@@ -68,6 +69,8 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
     apply += [
         state.store_manifests,
         *store_missing_keys(state, history),
+        *state.mirror_assets,
+        *add_new_subnets(state, history),
         *state.prepare_instances,
         *(replace(step, phase=Phase.CREATION) for step in _create_cluster(state, others)),
         *(replace(step, phase=Phase.CHANGE) for step in _update_cluster(state, others, history)),

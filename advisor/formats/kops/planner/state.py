@@ -24,3 +24,5 @@ class ClusterState(NamedTuple):
     prepare_instances: Sequence[Step]
     """What needs the stored manifests, and must precede any new instance."""
     install_gateway_crds: Call | Prose
+    mirror_assets: Sequence[Step] = ()
+    """What needs the stored manifests, and must precede any ``kops update``."""
