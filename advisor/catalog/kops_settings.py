@@ -6,6 +6,7 @@ import json
 from functools import cache
 from typing import Any, NamedTuple
 
+from advisor.catalog.snapshot import bundled
 from advisor.model.imported.assumed_fields import is_path_prefix, split_field_path
 from advisor.resources import find_bundled_directory
 from advisor.versions import parse_major_minor
@@ -47,3 +48,9 @@ def find_missing_kops_setting(
         ):
             return setting
     return None
+
+
+def get_gossip_migration_release() -> str:
+    """Return the only kops release with which a running cluster can leave gossip DNS."""
+    (fix,) = (each.fix for each in bundled().upgrades.breaks if each.id == "gossip" and each.fix)
+    return fix.since

@@ -6,12 +6,13 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final
 
-from advisor.catalog.kops_settings import find_missing_kops_setting
+from advisor.catalog import bundled
+from advisor.catalog.kops_settings import find_missing_kops_setting, get_gossip_migration_release
 from advisor.changes.update_behavior.conditions import TOOLS_THAT_REPLACE_MEMBERS
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.model.vocabulary import EksAuthMode, PoolKind, Tool
-from advisor.versions import minor_version
+from advisor.model.vocabulary import ApiDns, EksAuthMode, PoolKind, Tool
+from advisor.versions import minor_version, parse_major_minor
 
 AUTH_MODE: Final = "identity.eks_auth_mode"
 AUTH_MODE_MIGRATION_REASON: Final = (
@@ -103,6 +104,8 @@ def explain_missing_kops_setting(design: Design, changes: Mapping[str, Any]) -> 
     if design.provisioner.tool != Tool.KOPS:
         return ""
     release = minor_version(design.kubernetes.version)
+    if reason := _explain_early_gossip_migration(design, changes):
+        return reason
     for path, value in changes.items():
         group = _NODE_GROUP_FIELD_PATH.match(path)
         uses_spot = group is not None and bool(
@@ -114,3 +117,17 @@ def explain_missing_kops_setting(design: Design, changes: Mapping[str, Any]) -> 
                 f"Kubernetes {release}; plan the upgrade with k8s-advisor upgrade"
             )
     return ""
+
+
+def _explain_early_gossip_migration(design: Design, changes: Mapping[str, Any]) -> str:
+    if (design.control_plane.dns, changes.get("control_plane.dns")) != (ApiDns.GOSSIP, ApiDns.NONE):
+        return ""
+    kops, version = get_gossip_migration_release(), minor_version(design.kubernetes.version)
+    window = bundled().kops_window(kops)
+    assert window is not None, "the catalog has each release that it names"
+    if parse_major_minor(version) >= parse_major_minor(window.minimum):
+        return ""
+    return (
+        f"leaving gossip DNS needs kops {kops}, which cannot manage Kubernetes {version}; plan the "
+        "upgrade with k8s-advisor upgrade"
+    )

@@ -1,4 +1,4 @@
-"""Upgrade with kops (1.37: cmd/kops, docs/gossip.md and permalinks/acm_nlb.md)."""
+"""Upgrade with kops (1.37: cmd/kops)."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from advisor.formats.kops.ami_pins import has_floating_amis, pins_amis
+from advisor.formats.kops.planner.api_migration import find_api_migration
 from advisor.formats.kops.planner.commands import (
     FIRST_WITH_PRUNE,
     KopsCluster,
@@ -23,7 +24,6 @@ from advisor.formats.steps.calls import (
 from advisor.formats.steps.step import Consent, Prose, Step
 from advisor.formats.yaml.merge import DocumentEdit
 from advisor.model.imported.assumed_fields import is_assumed
-from advisor.model.vocabulary import ApiDns
 from advisor.upgrade.evidence import Documents, find_path_in_documents
 from advisor.upgrade.inventory import Component, ComponentKind, list_design_addons
 from advisor.upgrade.planning import Step as PlanStep
@@ -35,10 +35,8 @@ from advisor.upgrade.stages import (
 from advisor.upgrade.tools.base import Deployment, StepChange, ToolUpgrade, set_value
 from advisor.versions import parse_major_minor
 
-_FIRST_WITH_EXPORT_KUBECONFIG: Final = (1, 22)
 _FIRST_WITH_EDIT_SET: Final = (1, 26)
 """A release in which ``kops edit cluster --set`` no longer needs a feature flag."""
-_FIRST_WITH_CONTROL_PLANE_ROLE: Final = (1, 26)
 _NOT_INSTALLED_BY_KOPS: Final = frozenset({"ingress-nginx"})
 _PINS: Final = {
     "aws-cloud-controller-manager": "cloudControllerManager.image",
@@ -98,23 +96,20 @@ class KopsUpgrade(ToolUpgrade):
         assert step.rung.release is not None, "every kops step has a release"
         release = parse_major_minor(step.rung.release.kops)
         yield review_output(_CHECK_RELEASE, f"must be {step.rung.release.patch}")
-        new_load_balancer = _is_changed(change, "api", "loadBalancer", "class")
-        if _is_changed(change, "topology", "dns", "type"):
-            yield self._apply(release, "first moves the workers off gossip DNS")
+        migration = find_api_migration(cluster.name, change.before, change.after)
+        yield from migration.prepare(cluster, self._select_groups_without_data())
         yield from self._store_version(change, release)
         yield from self._refresh_amis(change)
         yield review_output(cluster.preview(), "preview the changes")
-        if new_load_balancer:
-            parts = list(self._move_to_nlb(release))
-            yield Step("Move the API to an NLB", parts, "kops update cluster --yes")
-        yield self._apply(release, "rolls the nodes, after the control plane")
+        yield from migration.switch_load_balancer(cluster, release)
+        yield self._apply(release)
         why = "must pass before the next step"
         if release >= FIRST_WITH_PRUNE and self.disk_losses:
             (prune,) = cluster.prune().calls
             why += f"; once the groups with local disks are replaced, run {prune.format()}"
         elif release >= FIRST_WITH_PRUNE:
             yield cluster.prune()
-        if has_leftover := new_load_balancer and release < FIRST_WITH_PRUNE:
+        if has_leftover := migration.leaves_classic and release < FIRST_WITH_PRUNE:
             why += "; then delete the Classic Load Balancer"
         yield explain_step(cluster.validate(10), why, is_warning=has_leftover)
 
@@ -138,7 +133,8 @@ class KopsUpgrade(ToolUpgrade):
             step = pin_amis_if_exported(".", refresh=True)
             yield replace(step, parts=[Prose(why, Consent.PERSON), *step.parts])
 
-    def _apply(self, release: tuple[int, int], why: str) -> Step:
+    def _apply(self, release: tuple[int, int]) -> Step:
+        why = "rolls the nodes, after the control plane"
         groups = self._select_groups_without_data()
         if groups:
             why += ", but leaves out the groups with local disks"
@@ -159,28 +155,6 @@ class KopsUpgrade(ToolUpgrade):
             '"${INSTANCE_GROUPS:?set it to the groups without local data, with commas}"'
         )
 
-    def _move_to_nlb(self, release: tuple[int, int]) -> Iterator[Call | Prose]:
-        call = self._cluster.call
-        yield from explain_call(
-            call("update cluster", "--yes"), "kops update cluster", "creates the NLB"
-        )
-        if self.deployment.design.control_plane.dns in (ApiDns.GOSSIP, ApiDns.NONE):
-            role = "control-plane" if release >= _FIRST_WITH_CONTROL_PLANE_ROLE else "Master"
-            yield from explain_call(
-                call(
-                    "rolling-update cluster", "--instance-group-roles", role, "--cloudonly", "--yes"
-                ),
-                "kops rolling-update cluster",
-                "adds the NLB to the API certificate; the API is down meanwhile",
-                is_warning=True,
-            )
-        export = (
-            "export kubeconfig" if release >= _FIRST_WITH_EXPORT_KUBECONFIG else "export kubecfg"
-        )
-        yield from explain_call(
-            call(export, "--admin"), f"kops {export}", "repeat on every client", is_warning=True
-        )
-
 
 def _find_state_store(deployment: Deployment) -> str:
     """Return the state store, or nothing if it is unknown and KOPS_STATE_STORE must supply it."""
@@ -194,7 +168,3 @@ def _find_state_store(deployment: Deployment) -> str:
 def _get_setting(documents: Documents, *keys: str) -> Any:
     cluster = next((each for each in documents if each.get("kind") == "Cluster"), None)
     return get_nested(cluster, "spec", *keys)
-
-
-def _is_changed(change: StepChange, *keys: str) -> bool:
-    return bool(_get_setting(change.before, *keys) != _get_setting(change.after, *keys))

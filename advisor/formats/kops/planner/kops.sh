@@ -119,6 +119,33 @@ has_current_nodes() {
   if [[ $answer == *'No rolling-update required'* ]]; then echo yes; else echo no; fi
 }
 
+# require_current_nodes OPTION...
+require_current_nodes() {
+  local answer
+  answer=$(kops rolling-update cluster "$@") || return
+  [[ $answer == *'No rolling-update required'* ]] || report_failure "$answer"$'\n'"These nodes" \
+    "would lose the API. Move any data off their local disks, and replace them first."
+}
+
+require_kops_release() {
+  local installed
+  installed=$(kops version --short) || return
+  [[ $installed == "$1".* ]] || report_failure "This needs kops $1, but $installed is installed."
+}
+
+# accepts_api_certificate OPTION...: a new NLB takes minutes to resolve and to find its targets.
+accepts_api_certificate() {
+  local answer attempt
+  for ((attempt = 0; attempt < 60; attempt++)); do
+    answer=$(kops rolling-update cluster "$@" 2>&1) && echo yes && return
+    [[ $answer == *'x509: certificate is valid for'* ]] && echo no && return
+    [[ $answer == *'Unable to reach the kubernetes API'* ]] || break
+    echo 'Waiting for the API to answer through the NLB.' >&2
+    sleep 10
+  done
+  report_failure "$answer"
+}
+
 # has_identity_mapping CRD NAME
 has_identity_mapping() {
   local has_crd

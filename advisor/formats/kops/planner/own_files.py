@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
@@ -12,6 +13,7 @@ from advisor.formats.exporting.history import History
 from advisor.formats.exporting.local_volumes import REPLACED, select_exported_groups
 from advisor.formats.kops.ami_pins import has_floating_amis
 from advisor.formats.kops.draft import KopsExportContext
+from advisor.formats.kops.planner.api_migration import find_api_migration
 from advisor.formats.kops.planner.commands import KopsCluster, pin_amis_if_exported
 from advisor.formats.kops.planner.plan import plan_steps
 from advisor.formats.kops.planner.state import ClusterState
@@ -19,7 +21,9 @@ from advisor.formats.kops.specs import find_state_store, index_instance_groups
 from advisor.formats.reader_context import get_nested
 from advisor.formats.steps.calls import Expansion, call_program
 from advisor.formats.steps.step import Consent, Phase, Procedure, Prose, Step
+from advisor.versions import parse_major_minor
 
+_FIRST_WITH_SERVER_VERSION: Final = (1, 24)
 _STATE_STORE: Final = Expansion(
     '"${KOPS_STATE_STORE:?export KOPS_STATE_STORE with the state store}"'
 )
@@ -50,12 +54,13 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
         KopsExportContext(new, edit.transition.catalog, new.kubernetes.version),
         after,
         edit.region,
-        set_up=[] if cluster.state_store else [Step("", [call_program(":", _STATE_STORE)])],
+        set_up=list(_set_up(cluster, parse_major_minor(old.kubernetes.version))),
         store_manifests=cluster.replace(files, adds_groups=bool(groups.keys() - old_groups)),
         prepare_instances=[pin_amis_if_exported(edit.changed[0])]
         if has_floating_amis(after)
         else [],
         install_gateway_crds=_INSTALL_CRDS,
+        api_migration=find_api_migration(cluster.name, before, after),
     )
     earlier = History()
     plan_steps(state._replace(draft=replace(state.draft, design=old), documents=before), earlier)
@@ -68,3 +73,10 @@ def plan_rollout(edit: EditedFiles) -> Rollout:
     finds_all = all(select_exported_groups(old_groups, [n]) for n in history.list_current(REPLACED))
     asks = plan.asks_before_erasing and finds_all
     return Rollout.from_procedure(procedure)._replace(asks_before_erasing=asks)
+
+
+def _set_up(cluster: KopsCluster, release: tuple[int, int]) -> Iterator[Step]:
+    if not cluster.state_store:
+        yield Step("", [call_program(":", _STATE_STORE)])
+    if release >= _FIRST_WITH_SERVER_VERSION:
+        yield Step("", [cluster.compare_release()])

@@ -67,6 +67,7 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
     if track_closing(design, history):
         apply.append(require_private_server(cluster))
     apply += [
+        *state.api_migration.prepare(cluster, others),
         state.store_manifests,
         *store_missing_keys(state, history),
         *state.mirror_assets,
@@ -144,7 +145,9 @@ def _update_cluster(state: ClusterState, groups: str, history: History) -> Itera
         yield replace(restore_api_access(cluster), connects=True)
         yield Step(_INSTALL_CRDS, [state.install_gateway_crds], once=Once("CRDs", "gateway-api"))
     yield cluster.preview()
-    update = cluster.apply(parse_major_minor(state.draft.kops), groups)
+    release = parse_major_minor(state.draft.kops)
+    yield from state.api_migration.switch_load_balancer(cluster, release)
+    update = cluster.apply(release, groups)
     yield replace(update, parts=[_REVIEW_PREVIEW, *update.parts], connects=not needs_crds)
 
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from advisor.formats.kops.draft import KopsExportContext
+from advisor.formats.kops.planner.api_migration import ApiMigration
 from advisor.formats.kops.planner.commands import KopsCluster
 from advisor.formats.steps.calls import Call
 from advisor.formats.steps.step import Prose, Step
@@ -26,3 +27,4 @@ class ClusterState(NamedTuple):
     install_gateway_crds: Call | Prose
     mirror_assets: Sequence[Step] = ()
     """What needs the stored manifests, and must precede any ``kops update``."""
+    api_migration: ApiMigration = ApiMigration()
