@@ -9,7 +9,7 @@
 #           "new nodes" both.
 # takes:    what the user must do if the tool never applies the change.
 
-as_of: "2026-12-29"
+as_of: "2027-01-02"
 sources:
   design: The field describes the cluster, or the tool has no setting for it.
   eks-cluster: Amazon EKS API Reference, UpdateClusterConfig and AssociateEncryptionConfig; createOnlyProperties of AWS::EKS::Cluster
@@ -26,6 +26,8 @@ sources:
   kops-nodeup: kops 1.37, NewConfig in pkg/apis/nodeup/config.go, whose hash is in each launch template
   kops-release: kops 1.37, pkg/model/resources/nodeup.go, which puts the URL and hash of the release's nodeup in the user data
   kops-addons: kops 1.37, NeedsRollingUpdate in upup/pkg/fi/cloudup/bootstrapchannelbuilder
+  kops-nlb: kops 1.37, FindAddresses and CheckChanges in awstasks/network_load_balancer.go, and pkg/nodemodel/nodeupconfigbuilder.go
+  kops-launch-template: kops 1.37, buildCloudInstance in awsup/aws_cloud.go, which compares only launch template versions, and the tags in pkg/model/context.go
   kops-network: kops 1.37, pkg/model/awsmodel/network.go
   kops-validation: kops 1.37, pkg/apis/kops/validation/cluster.go and upup/pkg/fi/cloudup/awstasks/ebsvolume.go
   capa: The Cluster API Book, "Updating Machine Infrastructure and Bootstrap Templates"; the webhooks of CAPA 2.13
@@ -42,8 +44,17 @@ rows:
     when: [not imported, changes-kops-release]
     how: new nodes
     source: kops-release
+  - fields: [network.prefix_delegation]
+    tools: [kops]
+    when: [cilium-eni, switches]
+    how: new nodes
+    source: kops-addons
 
   # Fields that deploy nothing
+  - fields: [network.security_groups_for_pods]
+    tools: [kops]
+    how: nothing
+    source: design
   - fields: [schema_version, title, story, sources, notes, origin, goals, workload, assumptions,
              profile, waivers, quotas, upgrades, provisioner.version, placement.zone_ids,
              control_plane.purchase, control_plane.root.unknown_type, etcd.expected_db_gib,
@@ -371,6 +382,29 @@ rows:
     how: new cluster
     takes: In another state store, kops creates a second set of CAs for the same instances.
     source: kops-nodeup
+  - fields: &subnet-zones [placement.zones, control_plane.zones, network.subnets]
+    tools: [kops]
+    when: [api-nlb, removes-subnet-zone]
+    how: new cluster
+    takes: >-
+      kops cannot detach a subnet from the NLB of the API. To keep the cluster, undo this change, and
+      take the AZ out of each node group's zones.
+    source: kops-nlb
+  - fields: *subnet-zones
+    tools: [kops]
+    when: [api-nlb, not api-hosted-zone, adds-subnet-zone]  # each node has the NLB's addresses
+    how: new nodes
+    source: kops-nlb
+  - fields: [control_plane.count, etcd.members]
+    tools: [kops]
+    when: [cilium, leaves-single-control-plane]  # Cilium's operator gets a second replica
+    how: new nodes
+    source: kops-addons
+  - fields: [control_plane.spot]
+    tools: [kops]
+    when: [not imported]  # other manifests can use maxPrice, which is in the launch template
+    how: in place
+    source: kops-launch-template
   - fields: [control_plane.api_load_balancer, control_plane.dns]
     tools: [kops]
     when: [imported]
@@ -413,7 +447,7 @@ rows:
     how: rolls
     source: auto-scaling
   - fields: [etcd.backup.interval_minutes, etcd.backup.retention_days, addons.pod_identity_webhook,
-             control_plane.api_internal_through_load_balancer]
+             addons.metrics_server, control_plane.api_internal_through_load_balancer]
     tools: [kops]
     how: rolls
     source: kops-nodeup
@@ -463,6 +497,20 @@ rows:
     when: [switches-cilium-gateway]
     how: new nodes
     source: kops-addons
+  - fields: [mesh]
+    tools: [kops]
+    when: [cilium, switches-ambient-mesh]
+    how: new nodes
+    source: kops-addons
+  - fields: [autoscaling.engine, autoscaling.interruption]
+    tools: [kops]
+    when: [switches-termination-handler]  # it finds its instances by a tag
+    how: new nodes
+    source: kops-launch-template
+  - group_fields: [runtime_version]  # kops has one containerd release for all nodes
+    tools: [kops]
+    how: new nodes
+    source: kops-nodeup
   - fields: [security.ssh_cidrs]
     tools: [cloudformation]
     when: [not eks, switches]
@@ -626,6 +674,16 @@ rows:
   - group_fields: [warm_pool]
     how: in place
     source: auto-scaling
+  - group_fields: [spot_percent, on_demand_base, instance_types]
+    tools: [kops]
+    when: [not imported, keeps-launch-type]
+    how: in place
+    source: kops-launch-template
+  - group_fields: [zones]
+    tools: [kops]
+    when: [was-set, adds-items, not removes-items, not adds-zone]
+    how: in place
+    source: kops-launch-template
   - group_fields: [public_ip]  # the readers take it from the group's subnets
     when: [managed-group, imported]
     how: new group

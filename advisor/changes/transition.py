@@ -168,17 +168,23 @@ class Transition:
             elif update.path == "kubernetes.version":
                 if new is not None and new.kubernetes_version is None:
                     yield UpdateBehavior.ROLLS
-            elif update.path == "autoscaling.engine":
-                is_switched = uses_karpenter(self.before) != uses_karpenter(self.after)
-                if is_switched and old.kind == PoolKind.KARPENTER:
-                    yield UpdateBehavior.NEW_GROUP
-            elif update.replaces_workers and (
-                update.path != "placement.zones" or is_moved_by_zones(self.before, self.after, old)
-            ):
+            elif update.path == "autoscaling.engine" and self._switches_karpenter_for(old):
+                yield UpdateBehavior.NEW_GROUP
+            elif self._replaces_group(update, old):
                 yield classify_node_replacement(self.before, old)
         is_replaced_by_edit = old.name in (*self.edit.replaced_groups, *self.edit.deleted_first)
         if is_replaced_by_edit or self.irreversible_fields:
             yield UpdateBehavior.ROLLS
+
+    def _switches_karpenter_for(self, pool: NodePool) -> bool:
+        is_switched = uses_karpenter(self.before) != uses_karpenter(self.after)
+        return is_switched and pool.kind == PoolKind.KARPENTER
+
+    def _replaces_group(self, update: FieldUpdate, pool: NodePool) -> bool:
+        """Return whether a field outside a node group replaces its nodes."""
+        if update.path == "placement.zones" and not update.replaces_control_plane:
+            return update.replaces_workers and is_moved_by_zones(self.before, self.after, pool)
+        return update.replaces_workers
 
     def _find_instance_type(self, pool: NodePool | None) -> InstanceType | None:
         if pool is None or pool.kind == PoolKind.FARGATE:

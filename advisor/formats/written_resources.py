@@ -37,9 +37,6 @@ _TERRAFORM_LAUNCH: Final = (
     "ami_type", "capacity_type", "disk_size", "instance_types", "node_group_name",
     "node_group_name_prefix", "release_version", "remote_access", "version",
 )  # fmt: skip
-_KOPS_NODE_SETTINGS: Final = (
-    "kubernetesVersion", "kubelet", "containerd", "fileAssets", "hooks", "sysctlParameters",
-)  # fmt: skip
 _VERSION_PATHS: Final = {
     "ClusterConfig": ("metadata", "version"),
     "Cluster": ("spec", "kubernetesVersion"),
@@ -68,8 +65,8 @@ class WrittenGroup(NamedTuple):
     name: str
     launch: Any
     """The settings whose change replaces its nodes."""
-    nodes: int = 0
-    """The number that it starts with; 0 for a NodePool."""
+    nodes: int | None = None
+    """The number that it starts with; None if the file sets none, as with Karpenter."""
     requirements: Sequence[Tree] = ()
     """Of a NodePool. Only a narrower one replaces nodes."""
 
@@ -96,6 +93,8 @@ class WrittenResources:
     unread_files: list[str] = field(default_factory=list)
     version: str = ""
     """Of Kubernetes; empty if no file states it."""
+    kops_settings: dict[str, Any] = field(default_factory=dict)
+    """Each value in the spec of a kops Cluster, by its path."""
 
 
 def read_written_resources(files: Mapping[str, str]) -> WrittenResources:
@@ -106,7 +105,7 @@ def read_written_resources(files: Mapping[str, str]) -> WrittenResources:
             try:
                 _read_documents(parse_documents(text, name=name).documents, found)
             except (AdvisorError, AttributeError, KeyError, TypeError, ValueError):
-                found.unread_files.append(name)  # edited manually into something else
+                found.unread_files.append(name)  # the fault can be the file's or this reader's
     try:
         _read_terraform(files, found)
     except (AdvisorError, AttributeError, KeyError, TypeError, ValueError):
@@ -125,6 +124,8 @@ def _read_documents(documents: Sequence[Tree], found: WrittenResources) -> None:
         elif kind == "Deployment" and _is_placeholder(document):
             found.placeholders[name] = _read_placeholders(document["spec"])
         elif kind == "Cluster":
+            if str(document.get("apiVersion")).startswith("kops"):
+                found.kops_settings.update(_flatten(document["spec"], "spec"))
             for etcd in get_nested(document, "spec", "etcdClusters") or ():
                 members = (member["name"] for member in etcd["etcdMembers"])
                 found.data_stores.update(f"etcd volume {etcd['name']}/{each}" for each in members)
@@ -159,8 +160,8 @@ def _list_groups(document: Tree, specs: Mapping[tuple[str, str], Any]) -> Iterat
         return
     elif kind == "InstanceGroup":
         cluster: Tree = next((each for key, each in specs.items() if key[0] == "Cluster"), {})
-        launch = _omit(spec, _KOPS_IN_PLACE), _select(cluster, _KOPS_NODE_SETTINGS)
-        yield WrittenGroup(name, launch, int(spec["minSize"]))
+        launch = _omit(spec, _KOPS_IN_PLACE), cluster.get("kubernetesVersion")
+        yield WrittenGroup(name, launch, int(spec["minSize"]) if "minSize" in spec else None)
     elif kind == "NodePool":
         template = spec["template"]
         reference = template["spec"]["nodeClassRef"]
@@ -257,6 +258,14 @@ def _read_terraform(files: Mapping[str, str], found: WrittenResources) -> None:
             launch = _select(group, _TERRAFORM_LAUNCH), _omit(template, ("tags", "description"))
             nodes = group["scaling_config"][0].get("desired_size") or 0
             found.groups[address] = WrittenGroup(name, launch, int(nodes))
+
+
+def _flatten(value: Any, path: str) -> Iterator[tuple[str, Any]]:
+    if isinstance(value, Mapping) and value:
+        for key, inner in value.items():
+            yield from _flatten(inner, f"{path}.{key}")
+    else:
+        yield path, value
 
 
 def _select(values: Tree, keys: Sequence[str]) -> dict[str, Any]:

@@ -6,10 +6,14 @@ applies_to: [kops]
 since: 0.1.0
 when: >-
   !before.control_plane.managed && !design.control_plane.managed
-  && before.identity.irsa != design.identity.irsa
+  && (before.identity.irsa != design.identity.irsa
+      || design.identity.irsa && has(before.identity.discovery_store)
+      && has(design.identity.discovery_store)
+      && before.identity.discovery_store != design.identity.discovery_store)
 message: >-
-  The change {design.identity.irsa ? "enables" : "disables"} IRSA, which gives service account
-  tokens another issuer. Running pods then fail to authenticate to the Kubernetes API.
+  The change {before.identity.irsa == design.identity.irsa ? "moves the OIDC discovery store" :
+  design.identity.irsa ? "enables IRSA" : "disables IRSA"}, which gives service account tokens
+  another issuer. Running pods then fail to authenticate to the Kubernetes API.
 why: >-
   kops uses the OIDC discovery store as the token issuer. The API server rejects tokens of the
   previous issuer, including those of the CNI and of other system pods, until they are renewed.
@@ -25,5 +29,8 @@ sources:
 examples:
   fires:
     - {preset: ha-kops, set: {identity.irsa: false}}
+    - preset: ha-kops
+      before: {identity.discovery_store: "s3://acme-oidc"}
+      set: {identity.discovery_store: "s3://acme-issuer"}
   quiet:
     - {preset: ha-kops}

@@ -16,6 +16,7 @@ from advisor.text import join_words
 from advisor.versions import parse_version
 
 _PLACEHOLDERS: Final = "the placeholder pods that keep spare nodes running"
+_MAX_SETTINGS: Final = 3
 _CONTROL_PLANE_GROUPS: Final = frozenset({"control-plane", "etcd"})
 
 
@@ -57,13 +58,19 @@ class FileEffects(NamedTuple):
     """The release that the files are for, if the earlier ones were for another."""
     unsupported_addons: tuple[str, ...] = ()
     """The add-ons that have no release for the new Kubernetes version."""
+    kops_settings: tuple[str, ...] = ()
+    """The changed paths of a kops Cluster. Only for a field of the design is the effect known."""
 
     @property
     def has_effects(self) -> bool:
         """Whether anything is known to happen to nodes or data."""
         return any(
             self._replace(
-                unread_files=(), is_overridden=False, overridden_nodes=None, addon_releases=()
+                unread_files=(),
+                is_overridden=False,
+                overridden_nodes=None,
+                addon_releases=(),
+                kops_settings=(),
             )
         )
 
@@ -95,6 +102,7 @@ def find_file_effects(
         resizes_placeholders=any(each.resizes_placeholders for each in found),
         spare_vcpus=next((each.spare_vcpus for each in found if each.spare_vcpus), None),
         resized_groups=tuple(dict.fromkeys(g for each in found for g in each.resized_groups)),
+        kops_settings=_join(each.kops_settings for each in found),
     )
 
 
@@ -114,9 +122,12 @@ def describe_file_effects(effects: FileEffects) -> Iterator[str]:
         yield f'node group "{printable(name, 200)}" is added'
     yield from _describe_node_counts(effects)
     yield from _describe_spare_capacity(effects)
+    if effects.kops_settings:
+        settings = printable(join_words(effects.kops_settings, limit=_MAX_SETTINGS), 400)
+        yield f"kops may replace every node, because the manifest also differs in {settings}"
     if effects.unread_files:
         names = printable(", ".join(effects.unread_files), 400)
-        yield f"the effect on nodes and data is unknown, because of errors in {names}"
+        yield f"the effect on nodes and data is unknown, because k8s-advisor cannot read {names}"
 
 
 def _describe_versions(effects: FileEffects) -> Iterator[str]:
@@ -227,7 +238,7 @@ def _compare(
     vcpus = _compare_spare_vcpus(old, new)
     has_other_pods = old.placeholders != new.placeholders and vcpus is None
     # A NodePool has no number of nodes, so the totals would mislead if one comes or goes.
-    node_pools = [{key for key, g in each.groups.items() if g.requirements} for each in (old, new)]
+    node_pools = [{key for key, g in each.groups.items() if g.nodes is None} for each in (old, new)]
     is_comparable = node_pools[0] == node_pools[1]
     deleted = sorted(old.data_stores - new.data_stores - new.retained_stores)
     return FileEffects(
@@ -239,10 +250,18 @@ def _compare(
         older_version=new.version if _is_older(new.version, old.version) else "",
         resizes_placeholders=has_other_pods and is_resized,
         spare_vcpus=vcpus,
+        kops_settings=tuple(path + place for path in _compare_kops_settings(old, new)),
         resized_groups=tuple(
             (name + place, count) for name, count in _compare_sizes(old, new, names)
         ),
     )
+
+
+def _compare_kops_settings(old: WrittenResources, new: WrittenResources) -> list[str]:
+    if old.version != new.version:
+        return []  # every node is known to be replaced
+    before, after = old.kops_settings, new.kops_settings
+    return [path for path in before | after if before.get(path) != after.get(path)]
 
 
 def _compare_sizes(
@@ -257,7 +276,7 @@ def _compare_sizes(
 def _count_nodes(resources: WrittenResources, names: _GroupNames) -> Counter[str]:
     nodes = Counter[str]()
     for group in resources.groups.values():
-        if not group.requirements:
+        if group.nodes is not None:
             nodes[names.find(group.name)] += group.nodes
     return nodes
 

@@ -28,8 +28,12 @@ from advisor.actions.export_history.earlier_export import (
 from advisor.actions.export_history.merged_folder import choose_replacement
 from advisor.actions.export_history.record import ExportRecord
 from advisor.catalog import Catalog
+from advisor.changes.disruptions import describe_disruptions
+from advisor.errors import AdvisorError
+from advisor.formats import writing
 from advisor.formats.exporting.folder import README, list_files_with_readme
 from advisor.formats.exporting.result import Export
+from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.exporting.versions import choose_tool_release
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.inputs.exported_folder import KIND
@@ -88,7 +92,10 @@ def adapt_export(
     effects = effects._replace(replaced_groups=groups)
     if last and not changes.fixed_fields:
         effects = _add_version_effects(effects, export_now, last, record)
-    warnings = tuple(describe_file_effects(effects))
+        if effects.kops_settings and changes.fields:
+            effects = _omit_edited_kops_settings(effects, export, last, catalog)
+    disruptions = describe_disruptions(changes.risks, changes.updates, changes.losses)
+    warnings = (*disruptions, *describe_file_effects(effects))
     export_now = replace(export_now, change_warnings=warnings)
     record = replace(record, before=last, warnings=warnings)
     return ExportUpdate(export_now, record, changes), effects
@@ -107,13 +114,35 @@ def _keep_estimate(export: Export, last: ExportRecord | None) -> Export:
 def _add_version_effects(
     effects: FileEffects, export: Export, last: ExportRecord, record: ExportRecord
 ) -> FileEffects:
-    """No resource in the files shows these."""
+    """Add the effects of a new Kubernetes or kops version, which no resource shows."""
     if last.design.kubernetes.version != record.design.kubernetes.version:
         effects = effects._replace(unsupported_addons=export.unsupported_addons)
     unrecorded = choose_tool_release(last.design, Tool.KOPS, _UNRECORDED_KOPS_RELEASES)
     if record.kops_release != (last.kops_release or unrecorded):
         effects = effects._replace(kops_release=record.kops_release)
     return effects
+
+
+def _omit_edited_kops_settings(
+    effects: FileEffects, export: Export, last: ExportRecord, catalog: Catalog
+) -> FileEffects:
+    """Keep only the settings that differ for another reason than the edit of the design."""
+    assert export.design is not None, "only a design has changed fields"
+    try:
+        unedited = writing.export(export.target, last.restore_design(export.design), catalog)
+    except AdvisorError:
+        return effects
+    before, after = _read_manifests(unedited), _read_manifests(export)
+    edited = find_file_effects([before], after, [export.design]).kops_settings
+    others = tuple(path for path in effects.kops_settings if path not in edited)
+    return effects._replace(kops_settings=others)
+
+
+def _read_manifests(export: Export) -> dict[str, str]:
+    manifests = {export.file: export.text}
+    for name, region in export.regions.items():
+        manifests[f"{REGIONS_FOLDER}{name}/{region.file}"] = region.text
+    return manifests
 
 
 def list_regenerated_files(files: Iterable[OutputFile], earlier: EarlierExport) -> tuple[str, ...]:

@@ -14,6 +14,7 @@ from advisor.actions.export_history.target_design import convert_to_target
 from advisor.actions.export_history.unwritten_fields import find_unwritten_fields
 from advisor.catalog import Catalog
 from advisor.changes import EditFacts, Loss, LossKind
+from advisor.changes.disruptions import find_risks
 from advisor.changes.guards import build_transition, run_guards
 from advisor.changes.guards.access import require_remaining_admin
 from advisor.changes.transition import Transition
@@ -40,6 +41,7 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.documents.folder_design import NOT_DEPLOYED
 from advisor.model.text import printable
+from advisor.rules import Finding
 from advisor.store.output_folder import COPIES_FOLDER
 
 NEW_CLUSTER_FILE: Final = ".k8s-advisor-new-cluster"
@@ -89,6 +91,7 @@ class ExportChanges:
     losses: tuple[Loss, ...] = ()
     updates: tuple[FieldUpdate, ...] = ()
     """How each of the ``fields`` that needs a step is applied."""
+    risks: tuple[Finding, ...] = ()
 
 
 class ExportUpdate(NamedTuple):
@@ -245,6 +248,7 @@ def _compare(
         replaced_groups=tuple(group.name for group in transition.groups if group.replaces_nodes),
         losses=tuple(loss for loss in run_guards(transition) if loss.kind is not LossKind.VERSION),
         updates=transition.updates,
+        risks=find_risks(transition) if fields else (),
     )
 
 

@@ -101,6 +101,7 @@ def _classify_whole_groups(
     if new.keys() - old.keys():
         change = ChangedField(before, after, path, None)
         row = next(row for row in list_rows("autoscaling.engine") if _matches(row, change))
-        updates.append(FieldUpdate(path, _BEHAVIORS[row.how], row.instruction))
+        if row.how in _BEHAVIORS:  # new nodes elsewhere are an effect of the engine's own field
+            updates.append(FieldUpdate(path, _BEHAVIORS[row.how], row.instruction))
     worst = choose_most_disruptive(*(update.behavior for update in updates))
     return next(update._replace(path=path) for update in updates if update.behavior is worst)

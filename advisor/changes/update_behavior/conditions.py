@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping
 from typing import Any, Final, NamedTuple
 
+from advisor.addons.mesh import installs_ambient_mesh
 from advisor.catalog import bundled
 from advisor.errors import NotFoundError
 from advisor.model import paths
@@ -16,17 +17,21 @@ from advisor.model.sections.declarations import DeclaredNodeGroup
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     NODE_POOL_KINDS,
+    ApiDns,
+    ApiLoadBalancer,
     Cni,
     EksAuthMode,
     EtcdTopology,
     ImageFamily,
+    Interruption,
     NatMode,
     PoolKind,
     Tool,
     UserAuthentication,
 )
 from advisor.plan.addresses.reserved_enis import uses_eni_configs
-from advisor.plan.layout import etcd_zones, subnets, zones_in_use
+from advisor.plan.facts import choose_max_pods
+from advisor.plan.layout import control_plane_zones, etcd_zones, subnets, zones_in_use
 from advisor.plan.network.eks_subnets import (
     has_pods_bound_to_eks_subnets,
     list_eks_subnet_zones,
@@ -286,6 +291,31 @@ def _changes_kops_release(change: ChangedField) -> bool:
     return old[: len(new)] != new[: len(old)]
 
 
+def _list_subnet_zones(design: Design) -> set[str]:
+    return {subnet.zone for subnet in subnets(design)}
+
+
+def _runs_termination_handler(design: Design) -> bool:
+    """Return whether kops installs it, which it cannot do together with Karpenter."""
+    is_chosen = design.autoscaling.interruption == Interruption.NODE_TERMINATION_HANDLER
+    return is_chosen and not uses_karpenter(design)
+
+
+def _keeps_launch_type(change: ChangedField) -> bool:
+    """Return whether a group keeps its first instance type and the pod limit of all its types."""
+    old = change.group
+    assert old is not None, "only rows for the fields of a node group have this condition"
+    new = _find_value(change.after, f"nodes.pools[{old.name}]")
+    if new is None or new.instance_types[0] != old.instance_types[0]:
+        return False
+    return _find_pod_limit(old, change.before) == _find_pod_limit(new, change.after)
+
+
+def _find_pod_limit(pool: NodePool, design: Design) -> int | None:
+    kinds = list(filter(None, map(bundled().instance_type, pool.instance_types)))
+    return choose_max_pods(pool, kinds, design) if kinds else None
+
+
 CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     # The cluster before the change
     "eks": lambda change: change.before.control_plane.managed,
@@ -293,6 +323,12 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "external-etcd": lambda change: change.before.etcd.topology == EtcdTopology.DEDICATED,
     "keeps-etcd-volumes": lambda change: change.tool not in TOOLS_THAT_REPLACE_MEMBERS,
     "vpc-cni": lambda change: change.after.network.cni == Cni.AMAZON_VPC,
+    "cilium": lambda change: change.after.network.cni in (Cni.CILIUM, Cni.CILIUM_ENI),
+    "cilium-eni": lambda change: change.after.network.cni == Cni.CILIUM_ENI,
+    "api-nlb": lambda change: change.before.control_plane.api_load_balancer == ApiLoadBalancer.NLB,
+    "api-hosted-zone": lambda change: (
+        change.before.control_plane.dns in (ApiDns.PUBLIC, ApiDns.PRIVATE)
+    ),
     "aws-auth-only": lambda change: change.after.identity.eks_auth_mode == EksAuthMode.CONFIG_MAP,
     "uses-oidc": _uses_oidc,
     "toggles-authenticator": _toggles_authenticator,
@@ -312,6 +348,7 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "ubuntu-or-custom-ami": _has_ubuntu_or_custom_ami,
     "launch-template": _has_launch_template,
     "type-in-launch-template": _has_type_in_launch_template,
+    "keeps-launch-type": _keeps_launch_type,
     # The field's values
     "was-set": lambda change: bool(change.old),
     "disables": lambda change: bool(change.old) and not change.new,
@@ -330,6 +367,17 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "adds-zone": lambda change: (
         not set(zones_in_use(change.after)) <= set(zones_in_use(change.before))
     ),
+    "adds-subnet-zone": lambda change: bool(
+        _list_subnet_zones(change.after) - _list_subnet_zones(change.before)
+    ),
+    "removes-subnet-zone": lambda change: bool(
+        _list_subnet_zones(change.before) - _list_subnet_zones(change.after)
+    ),
+    "leaves-single-control-plane": lambda change: change.changes(
+        lambda design: len(control_plane_zones(design)) > 1
+    ),
+    "switches-ambient-mesh": lambda change: change.changes(installs_ambient_mesh),
+    "switches-termination-handler": lambda change: change.changes(_runs_termination_handler),
     "moves-eks-subnets": lambda change: change.changes(
         lambda design: set(list_eks_subnet_zones(design))
     ),

@@ -15,6 +15,7 @@ from advisor.actions.export_history.changes import (
     read_difference,
     widen_change,
 )
+from advisor.changes.disruptions import describe_disruptions
 from advisor.changes.update_behavior import UpdateBehavior
 from advisor.formats.exporting.folder import README
 from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT, STEP_SCRIPTS, get_folder_plan
@@ -78,7 +79,7 @@ def describe_changes(update: FolderUpdate, said: Collection[str] = ()) -> Iterat
     effects = [each for each in _describe_effects(changes, update.effects) if each not in said]
     if effects and not changes.fixed_fields:
         yield "On a running cluster:"
-        yield from map(Detail, effects)
+        yield from map(Detail, dict.fromkeys(effects))
 
 
 def _list_changed_settings(update: FolderUpdate, changes: ExportChanges) -> list[str]:
@@ -134,8 +135,7 @@ def iter_undeployed_changes(before: Design, after: Design) -> Iterator[FieldChan
 
 
 def _describe_effects(changes: ExportChanges, effects: FileEffects) -> Iterator[str]:
-    if any(update.replaces_control_plane for update in changes.updates):
-        yield "control plane or etcd instances are replaced"
+    yield from describe_disruptions(changes.risks, changes.updates, changes.losses)
     yield from describe_file_effects(effects)
     for update in changes.updates:
         if update.behavior is UpdateBehavior.MANUAL:

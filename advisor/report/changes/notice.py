@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from advisor.actions.export.file_effects import FileEffects, describe_file_effects
 from advisor.actions.export.folder_files import are_only_readmes
 from advisor.changes import Loss, LossKind
+from advisor.changes.disruptions import describe_disruptions, find_risks
 from advisor.changes.update_behavior import FieldUpdate, UpdateBehavior
 from advisor.cost import Bill
 from advisor.errors import AdvisorError
@@ -30,11 +31,12 @@ if TYPE_CHECKING:
     from advisor.actions.export.folder import FolderUpdate
     from advisor.evaluate import Evaluation
     from advisor.model.design import Design
+    from advisor.rules import Finding
     from advisor.session import DesignEvaluator
 
 _MAX_SETTINGS: Final = 3
 _MAX_EFFECTS: Final = 3
-_OUTAGES: Final = (LossKind.DELETED_FIRST, LossKind.ACCESS, LossKind.API_DOWNTIME)
+_OUTAGES: Final = (LossKind.DELETED_FIRST, LossKind.ACCESS)
 _NEW_CLUSTER: Final = "this needs a new cluster"
 
 
@@ -91,7 +93,9 @@ def build_folder_notice(update: FolderUpdate, evaluate: DesignEvaluator) -> Noti
         own_change = "no setting, but the generated files replace your edits"
     effects = [_NEW_CLUSTER]
     if not changes.fixed_fields:
-        effects = list(_list_effects(update.effects, changes.updates, changes.losses))
+        effects = list(
+            _list_effects(update.effects, changes.updates, changes.losses, changes.risks)
+        )
     try:
         old, new = evaluate(before), evaluate(after)
         cost = describe_cost_change(old.bill, new.bill)
@@ -125,7 +129,8 @@ def build_edit_notice(edit: VerifiedEdit) -> Notice:
     groups = tuple(group.name for group in transition.groups if group.replaces_nodes)
     effects = [_NEW_CLUSTER]
     if not transition.irreversible_fields:
-        effects = list(_list_effects(FileEffects(groups), transition.updates, edit.losses))
+        risks = find_risks(transition)
+        effects = list(_list_effects(FileEffects(groups), transition.updates, edit.losses, risks))
     effects = [*_list_lost_goals(edit.before.evaluation, edit.after.evaluation), *effects]
     return Notice(
         _name_settings(paths) or format_count(len(edit.texts), "file"),
@@ -141,11 +146,13 @@ def _name_settings(paths: Sequence[str], exported: Design | None = None) -> str:
 
 
 def _list_effects(
-    effects: FileEffects, updates: Sequence[FieldUpdate], losses: Sequence[Loss]
+    effects: FileEffects,
+    updates: Sequence[FieldUpdate],
+    losses: Sequence[Loss],
+    risks: Sequence[Finding],
 ) -> Iterator[str]:
     yield from (loss.message for loss in losses if loss.kind is LossKind.DATA)
-    if any(update.replaces_control_plane for update in updates):
-        yield "control plane or etcd instances are replaced"
+    yield from describe_disruptions(risks, updates, losses)
     yield from describe_file_effects(effects)
     yield from (loss.message for loss in losses if loss.kind in _OUTAGES)
     if any(update.behavior is UpdateBehavior.UNKNOWN for update in updates):

@@ -38,6 +38,7 @@ def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: His
         design.placement.region,
         set_up=[Step("", [cluster.log_in()], phase=Phase.CHANGE)],
         store_manifests=cluster.replace([draft.file()], adds_groups=True),
+        installs_addons=True,
         mirror_assets=list(_mirror_assets(draft, cluster)),
         prepare_instances=list(_prepare_instances(draft, cluster)),
         install_gateway_crds=call_program(

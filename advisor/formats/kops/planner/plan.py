@@ -9,9 +9,7 @@ from typing import Final
 from advisor.formats.aws.steps.private_api import track_closing
 from advisor.formats.aws.writing.network.api_access import describe_private_endpoint
 from advisor.formats.exporting.change_plan import ChangePlan
-from advisor.formats.exporting.draft import uses_cluster_autoscaler
 from advisor.formats.exporting.history import NODE_GROUP, History
-from advisor.formats.exporting.live_counts import SCALE_IN_WARNING
 from advisor.formats.exporting.local_volumes import (
     REPLACED,
     WITH_VOLUMES,
@@ -20,7 +18,6 @@ from advisor.formats.exporting.local_volumes import (
     select_exported_groups,
 )
 from advisor.formats.exporting.node_replacement import track_pod_addresses
-from advisor.formats.kops.ami_pins import pins_amis
 from advisor.formats.kops.capabilities import uses_cilium_gateway
 from advisor.formats.kops.planner.access import (
     delete_retired_mappings,
@@ -29,6 +26,7 @@ from advisor.formats.kops.planner.access import (
 )
 from advisor.formats.kops.planner.commands import FIRST_WITH_PRUNE, KOPS
 from advisor.formats.kops.planner.group_removal import remove_instance_groups
+from advisor.formats.kops.planner.kept_nodes import describe_kept_nodes
 from advisor.formats.kops.planner.keys import store_missing_keys
 from advisor.formats.kops.planner.rolling_updates import force_rolls, roll_one_at_a_time
 from advisor.formats.kops.planner.state import ClusterState
@@ -36,7 +34,6 @@ from advisor.formats.kops.planner.subnets import add_new_subnets
 from advisor.formats.kops.specs import index_instance_groups
 from advisor.formats.steps.calls import call_function
 from advisor.formats.steps.step import Consent, Notice, Once, Phase, Prose, Step
-from advisor.model.design import Design
 from advisor.versions import parse_major_minor
 
 _INSTALL_CRDS: Final = "Install the Gateway API CRDs"
@@ -87,7 +84,7 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
         catalog=state.draft.catalog,
         with_volumes=history.list_current(WITH_VOLUMES),
     )
-    notes = list(_describe_kept_nodes(history.previous, design))
+    notes = list(describe_kept_nodes(history.previous or design, design))
     if erased:  # a plan sees their nodes before the update, and so lists no step for them
         text = (
             f"Replacing the nodes of {', '.join(erased)} erases their local volumes. The steps ask "
@@ -98,7 +95,7 @@ def plan_steps(state: ClusterState, history: History) -> ChangePlan:
         )
     return ChangePlan(
         apply,
-        [*removals, *force_rolls(state, history), *_finish_change(state)],
+        [*removals, *force_rolls(state, history), *_finish_change(state, others)],
         notes=notes,
         asks_before_erasing=not track_pod_addresses(design, history),
         variables={
@@ -151,31 +148,13 @@ def _update_cluster(state: ClusterState, groups: str, history: History) -> Itera
     yield replace(update, parts=[_REVIEW_PREVIEW, *update.parts], connects=not needs_crds)
 
 
-def _finish_change(state: ClusterState) -> Iterator[Step]:
+def _finish_change(state: ClusterState, groups: str) -> Iterator[Step]:
     """Yield the last steps. The prune also takes deleted groups out of the autoscaler's flags."""
+    if state.installs_addons:
+        # kops-channels marks nodes only once it has applied an add-on, which it tries every minute.
+        title = "Replace any nodes that kops's add-ons have outdated since"
+        roll = state.cluster.roll(groups)
+        yield Step(title, [roll], "kops rolling-update cluster --yes", phase=Phase.CHANGE)
     if parse_major_minor(state.draft.kops) >= FIRST_WITH_PRUNE:
         yield replace(state.cluster.prune(), phase=Phase.CHANGE)
     yield replace(state.cluster.validate(), phase=Phase.CHANGE)
-
-
-def _describe_kept_nodes(before: Design | None, after: Design) -> Iterator[Notice]:
-    """kops sets only the limits of a group (1.37: awstasks/autoscalinggroup.go)."""
-    earlier = {pool.name: pool for pool in before.nodes.pools} if before else {}
-    for pool in after.nodes.pools:
-        old = earlier.get(pool.name, pool)
-        if pool.max < old.max:
-            text = f'Node group "{pool.name}" gets a lower maximum. {SCALE_IN_WARNING}'
-            yield Notice(Prose(text, Consent.REVIEW), pool.max)
-        elif pool.desired < old.desired and not uses_cluster_autoscaler(after):
-            text = (
-                f'kops does not scale in node group "{pool.name}". Afterwards, drain each surplus '
-                "node, and run aws autoscaling terminate-instance-in-auto-scaling-group "
-                "--should-decrement-desired-capacity for its instance."
-            )
-            yield Notice(Prose(text, Consent.REVIEW), pool.desired)
-        if old.custom_image and not pool.custom_image and pins_amis(after):
-            text = (
-                f'If the preview has no new AMI for node group "{pool.name}", stop there, and '
-                "start again with UPDATE_AMI=yes."
-            )
-            yield Notice(Prose(text, Consent.REVIEW), old.custom_image)

@@ -28,3 +28,5 @@ class ClusterState(NamedTuple):
     mirror_assets: Sequence[Step] = ()
     """What needs the stored manifests, and must precede any ``kops update``."""
     api_migration: ApiMigration = ApiMigration()
+    installs_addons: bool = False
+    """Whether a script waits for the add-ons between the update and the last steps."""
