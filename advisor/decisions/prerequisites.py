@@ -55,6 +55,8 @@ def _find_for_cni(option: Option, design: Design) -> str:
         if option.value not in _ALTERNATIVES_ON_EKS:
             return "a self-managed control plane"
         return "nodes without Auto Mode" if uses_auto_mode(design) else "IPv4 on EKS"
+    if option.value == Cni.CILIUM_ENI and not uses_kops(design):
+        return "kops"
     if option.value == Cni.BYO or (
         option.value in _INSTALLED_ONLY_BY_KOPS and not uses_kops(design)
     ):

@@ -22,7 +22,7 @@
 - {rule: ETCD-011, checks: {KOPS: [169]}}
 - {rule: NET-001, checks: {KOPS: [71]}}
 - {rule: NET-005, checks: {KOPS: [72]}}
-- {rule: NET-018, checks: {KOPS: [84, 88]}}
+- {rule: NET-018, checks: {KOPS: [84, 88, 387]}}
 - {rule: NODE-017, checks: {KOPS: [353]}}
 - {rule: NODE-029, checks: {KOPS: [236]}}
 - {rule: NODE-035, checks: {KOPS: [335]}}

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import Any, Final
 
 from advisor.addons.mesh import installs_ambient_mesh
-from advisor.formats.exporting.draft import is_kube_proxy_disabled
+from advisor.formats.exporting.draft import has_private_nodes, is_kube_proxy_disabled
 from advisor.formats.kops.capabilities import (
     RETIRED_CNI,
     get_exported_cni,
@@ -111,7 +111,24 @@ def _build_cilium(draft: KopsExportContext) -> tuple[str, dict[str, Any]]:
     }
     if installs_ambient_mesh(draft.design):
         settings |= _CILIUM_FOR_AMBIENT_MESH
+    if eni:
+        settings |= _build_eni_masquerading(draft)
     return "cilium", settings
+
+
+def _build_eni_masquerading(draft: KopsExportContext) -> dict[str, Any]:
+    """Turn masquerading off where eBPF cannot do it, because iptables misses the ENIs' addresses.
+
+    Beside kube-proxy, the agent rejects eBPF masquerading (Cilium 1.18: daemon/cmd/daemon.go).
+    """
+    design = draft.design
+    if is_kube_proxy_disabled(design) and not installs_ambient_mesh(design):
+        return {}
+    settings: dict[str, Any] = {"enableBPFMasquerade": False}
+    if has_private_nodes(design):  # NET-096 reports the others
+        reason = "Pods keep their VPC addresses, and use the routes of the private subnets."
+        settings["disableMasquerade"] = draft.with_comment(True, "network.cni", reason)
+    return settings
 
 
 def _build_eni_settings(network: Network) -> dict[str, str] | None:

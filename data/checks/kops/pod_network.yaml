@@ -77,6 +77,33 @@
   remedy: 'Set networking.cilium.enableNodePort: true, or enable kube-proxy.'
   fires: {networking: {cilium: {}}, kubeProxy.enabled: false}
   quiet: {networking: {cilium: {enableNodePort: true}}, kubeProxy.enabled: false}
+- late: KOPS-387 Cilium cannot start with eBPF masquerading but without NodePort
+  source: pkg/model/components/cilium.go, and daemon/cmd/daemon.go in Cilium 1.18.17
+  at: networking.cilium
+  unless: value.enableNodePort || value.disableMasquerade || spec.nonMasqueradeCIDR == "::/0"
+  when: '"enableBPFMasquerade" in value.stated ? value.enableBPFMasquerade : value.ipam == "eni"'
+  message: >-
+    Cilium's agent exits, because eBPF masquerading needs enableNodePort. kops turns that
+    masquerading on by default in ENI mode.
+  remedy: 'Set networking.cilium.enableNodePort: true and kubeProxy.enabled: false.'
+  fires: {networking: {cilium: {ipam: eni}}, kubeProxy.enabled: true}
+  quiet: {networking: {cilium: {ipam: eni, disableMasquerade: true}}, kubeProxy.enabled: true}
+- trap: KOPS-388 Cilium's iptables masquerading misses the pods in ENI mode
+  rules: [NET-096]
+  source: docs/networking/cilium.md, and pkg/datapath/iptables/iptables.go in Cilium 1.18.17
+  at: networking.cilium.enableBPFMasquerade
+  unless: around.disableMasquerade || "egress-masquerade-interfaces" in around.extraConfig
+  when: '!value && around.ipam == "eni"'
+  message: >-
+    Without eBPF masquerading, Cilium's NAT rule does not match the addresses of ENIs. Pods on
+    public nodes cannot reach the internet.
+  remedy: >-
+    With private nodes, set networking.cilium.disableMasquerade: true, which needs kops 1.36.
+    Otherwise, name the nodes' interfaces in extraConfig.egress-masquerade-interfaces.
+  fires: {networking.cilium: {ipam: eni, enableNodePort: true, enableBPFMasquerade: false}}
+  quiet:
+    networking.cilium:
+      {ipam: eni, enableNodePort: true, enableBPFMasquerade: false, disableMasquerade: true}
 - refused: KOPS-085 CNI plugin setting has an invalid value
   any:
   - at: networking.flannel.backend
