@@ -15,7 +15,7 @@ from datetime import UTC, datetime, timedelta
 from ipaddress import ip_address
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
@@ -44,6 +44,7 @@ class ControlPlane:
 
     def __init__(self, folder: Path, port: int, token: str) -> None:
         self.kubeconfig = folder / "kubeconfig"
+        self.port = port
         self._token = token
         self._last_used = time.monotonic()
         self._connection = http.client.HTTPSConnection(
@@ -101,6 +102,7 @@ def run_control_plane(
     controllers: Collection[str] = (),
     rbac: bool = False,
     webhooks: bool = False,
+    api_server_flags: Collection[str] = (),
 ) -> Iterator[ControlPlane]:
     """Start etcd and kube-apiserver, and on request kube-scheduler and the named controllers.
 
@@ -119,7 +121,7 @@ def run_control_plane(
         start("etcd", *_list_etcd_flags(etcd_port, peer_port))
         mode = f"--authorization-mode={'RBAC' if rbac else 'AlwaysAllow'}"
         flags = (mode, *_list_api_server_flags(etcd_port, api_port), *_list_plugin_flags(webhooks))
-        api_server = start("kube-apiserver", *flags)
+        api_server = start("kube-apiserver", *flags, *api_server_flags)
         control_plane = stack.enter_context(closing(ControlPlane(folder, api_port, token)))
         _wait_until_ready(control_plane, api_server, folder / "kube-apiserver.log")
         if scheduler:
@@ -216,21 +218,31 @@ def _find_free_ports(count: int) -> list[int]:
         return [server.getsockname()[1] for server in servers]
 
 
-def write_certificate(folder: Path, names: Collection[x509.GeneralName]) -> None:
-    """Write a self-signed ``tls.crt`` for these names, and its ``tls.key``."""
+class Authority(NamedTuple):
+    """A CA that signs certificates."""
+
+    name: x509.Name
+    key: Any
+
+
+def write_certificate(
+    folder: Path, names: Collection[x509.GeneralName], issuer: Authority | None = None
+) -> None:
+    """Write a ``tls.crt`` for these names, self-signed by default, and its ``tls.key``."""
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "test")])
+    issuer = issuer or Authority(name, key)
     now = datetime.now(UTC)
     certificate = (
         x509.CertificateBuilder()
         .subject_name(name)
-        .issuer_name(name)
+        .issuer_name(issuer.name)
         .public_key(key.public_key())
         .serial_number(x509.random_serial_number())
         .not_valid_before(now - timedelta(days=1))
         .not_valid_after(now + timedelta(days=1))
         .add_extension(x509.SubjectAlternativeName(names), critical=False)
-        .sign(key, hashes.SHA256())
+        .sign(issuer.key, hashes.SHA256())
     )
     (folder / "tls.crt").write_bytes(certificate.public_bytes(serialization.Encoding.PEM))
     (folder / "tls.key").write_bytes(

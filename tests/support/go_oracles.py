@@ -28,6 +28,7 @@ _KOPS: Final = "k8s.io/kops"
 _PROGRAMS: Final = {
     "controller": LOAD_BALANCER_CONTROLLER,
     "eksctl-cli": "github.com/weaveworks/eksctl/cmd/eksctl",
+    "kops-cli": f"{_KOPS}/cmd/kops",
 }
 """The oracles that are another project's program, without any code of ours."""
 _OPTIONAL_ORACLES: Final = {"eksctl-0.230": "github.com/weaveworks/eksctl", "kops-1.36": _KOPS}
@@ -62,6 +63,7 @@ _BUILD_COMMANDS: Final = {
     "eksctl-0.215": ("build", "-modfile=eksctl-0.215.mod", "-tags=eksctl0215"),
     "eksctl-cli": ("build", "-modfile=eksctl-cli.mod"),
     "karpenter": ("build",),
+    "kops-cli": ("build", f"-modfile={KOPS_MODFILES['1.37']}"),
     **{
         f"kops-{release}": ("test", "-c", "-vet=off", f"-modfile={modfile}")
         for release, modfile in KOPS_MODFILES.items()
@@ -160,6 +162,10 @@ def _copy_kops_without_spotinst() -> None:
             shutil.copyfile(file, copy / relative)  # not its mode: the module cache is read-only
     requirements = (copy / "go.mod").read_text("utf-8")
     (copy / "go.mod").write_text(re.sub(r".*/spotinst-sdk-go .*\n", "", requirements), "utf-8")
+    # The modfile lowers client-go to 0.36, where this type has its earlier name.
+    clientset = copy / "pkg/client/clientset_generated/clientset/clientset.go"
+    code = clientset.read_text("utf-8")
+    clientset.write_text(code.replace("DiscoveryInterfaces", "DiscoveryInterface"), "utf-8")
 
 
 @cache
@@ -177,7 +183,7 @@ def build_oracle(name: str) -> Path:
     with (_BINARIES / "build.lock").open("w") as lock:
         # One build at a time: two would each compile the packages that they share.
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if name == "kops-1.37":
+        if name in ("kops-1.37", "kops-cli"):
             _copy_kops_without_spotinst()
         package = _PROGRAMS.get(name, ".")
         run_go(name.partition("-")[0], *_BUILD_COMMANDS[name], *flags, "-o", str(binary), package)

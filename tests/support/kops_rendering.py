@@ -1,4 +1,4 @@
-"""Read the add-on manifests and IAM policies that the kops oracle rendered for a cluster."""
+"""Read the add-ons, IAM policies and launch templates that the kops oracle rendered."""
 
 from __future__ import annotations
 
@@ -7,7 +7,15 @@ import re
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
-from typing import NamedTuple
+from typing import Final, NamedTuple
+
+import yaml
+
+_DIFFERS_IN_EACH_RUN: Final = re.compile(
+    r'-----BEGIN[^-]+-----[^-]+-----END|"\d{25,}"|file://\S+|NodeupConfigHash: \S+'
+)
+"""Keys, their IDs, temporary folders, and the hash of a file that has those."""
+_LAUNCH_TEMPLATE: Final = re.compile(r'(?ms)^resource "aws_launch_template" .*?^}')
 
 
 class RenderedObject(NamedTuple):
@@ -32,6 +40,40 @@ def list_policy_actions(folder: Path) -> Iterator[set[str]]:
     for file in folder.glob("data/aws_iam_role_policy_*"):
         actions = (statement["Action"] for statement in json.loads(file.read_text())["Statement"])
         yield {name for group in actions for name in ([group] if isinstance(group, str) else group)}
+
+
+def find_outdated_groups(before: Path, after: Path) -> set[str]:
+    """Return the instance groups of ``before`` that need new nodes for ``after``, or are gone."""
+    old, new = _read_launch_settings(before), _read_launch_settings(after)
+    old_addons, new_addons = _read_rolling_addons(before), _read_rolling_addons(after)
+    if any(new_addons.get(name, digest) != digest for name, digest in old_addons.items()):
+        return set(old)
+    return {group for group in old if old[group] != new.get(group)}
+
+
+def _read_launch_settings(folder: Path) -> dict[str, str]:
+    """Return the launch template of each group, with the files that a node reads at boot."""
+    settings = {}
+    for template in _LAUNCH_TEMPLATE.findall((folder / "kubernetes.tf").read_text()):
+        group = re.findall(r'"kops.k8s.io/instancegroup" += "(.+)"', template)[0]
+        files = [
+            *folder.glob(f"data/aws_launch_template_{group}.*"),
+            *folder.glob(f"data/aws_s3_object_*-{group}_content"),
+        ]
+        text = template + "".join(file.read_text() for file in sorted(files))
+        settings[group] = _DIFFERS_IN_EACH_RUN.sub("", text)
+    return settings
+
+
+def _read_rolling_addons(folder: Path) -> dict[str, str]:
+    """Return the hash of each add-on whose update marks every node as outdated."""
+    (channel,) = folder.glob("data/aws_s3_object_*-addons-bootstrap_content")
+    # The value "control-plane" selects a label that nodes have not had since Kubernetes 1.24.
+    return {
+        addon["name"]: addon["manifestHash"]
+        for addon in yaml.safe_load(channel.read_text())["spec"]["addons"]
+        if addon.get("needsRollingUpdate") == "all"
+    }
 
 
 @cache

@@ -52,7 +52,7 @@ def connect_to_mock(
     return closing(session.client(service, endpoint_url=url, config=Config(proxies={})))
 
 
-def _correct_moto() -> None:
+def correct_moto() -> None:
     """Correct the responses that differ from AWS, which the provider would report as drift."""
     from moto.autoscaling.models import FakeAutoScalingGroup
     from moto.ec2.models.launch_templates import LaunchTemplateVersion
@@ -88,7 +88,7 @@ def serve_mock_aws(
     from werkzeug.serving import make_server
     from werkzeug.wrappers import Request, Response
 
-    _correct_moto()
+    correct_moto()
     moto = DomainDispatcherApplication(create_backend_app)
     lock = threading.Lock()  # moto's backends are not thread-safe
 

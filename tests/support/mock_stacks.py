@@ -14,7 +14,7 @@ from tests.support.mock_aws import serve_mock_aws
 from tests.support.mock_eks import MockEks
 
 
-def _record_stacks_only() -> None:
+def record_stacks_only() -> None:
     from moto.cloudformation.models import ChangeSet, Stack
     from moto.cloudformation.parsing import ResourceMap
     from moto.cloudformation.responses import CloudFormationResponse
@@ -51,5 +51,5 @@ def _record_stacks_only() -> None:
 
 
 if __name__ == "__main__":
-    _record_stacks_only()
+    record_stacks_only()
     serve_mock_aws(cache(MockEks))
