@@ -56,14 +56,14 @@ def create_cluster(tool: str, seed: int):
 
 
 def run_commands(model, step) -> None:
-    if isinstance(model, CloudFormation | ClusterApi | Eksctl):
+    if isinstance(model, Kops):
+        model.release = parse_minor(step["tool_release"])
+    if isinstance(model, CloudFormation | ClusterApi | Eksctl | Kops):
         variables = {"STACK": STACK, "WORKLOAD_KUBECONFIG": "workload"}
         done = run_in_shell(model.execute, step["commands"], variables)
         assert done.code == 0, done.output
         return
     shell = Shell(model.execute, {"STACK": STACK})
-    if isinstance(model, Kops):
-        model.release = parse_minor(step["tool_release"])
     for stage in step.get("stages") or [{"where": "workstation", "commands": step["commands"]}]:
         hosts = [None]
         if isinstance(model, Kubeadm):

@@ -87,14 +87,14 @@ def test_a_tool_that_can_asks_before_and_after_each_group(target, change, comman
 def test_kops_leaves_the_groups_out_of_its_other_rolls(change):
     assert list_kops_calls(change, "kops rolling-update", "kops update")[-1].endswith("--prune")
     rolls = list_kops_calls(change, "kops rolling-update", "kops reconcile")
-    assert [c.count("db-") for c in rolls if "--instance-group" in c] == [0, 0, 1, 1, 1]
+    assert [c.count("db-") for c in rolls if "--instance-group" in c] == [0, 0, 1, 1, 1, 0]
     assert len(rolls) == 5
 
 
 def test_kops_drains_each_retired_group_alone_and_does_not_roll_it():
     without = {f"{DB}.instance_store": "raid0", f"{DB}.name": "olap"}
     rolls = list_kops_calls(without, "kops rolling-update", "kops reconcile")
-    assert ["--instance-group" in c and "db-" not in c for c in rolls] == [True, True]
+    assert ["--instance-group" in c and "db-" not in c for c in rolls] == [True] * 3
     drains = list_kops_calls({f"{DB}.name": "olap"}, "drain_nodes ")
     assert [c.count("db-") for c in drains] == [1, 1, 1]
 

@@ -8,14 +8,15 @@ from typing import Any
 
 import yaml
 
-from tests.support.fake_tools.aws import load_documents
+from tests.support.fake_tools.aws import Response, load_documents
+from tests.support.fake_tools.aws_cli import AwsCommand
 from tests.support.fake_tools.call import Call, ToolError, parse_flags
 from tests.support.fake_tools.node_groups import FakeNodeGroups, NodeGroup
 from tests.support.fake_tools.toolbox import PUBLIC_ADDRESS
 
 _GLOBAL_FLAGS = "--name= --state="
 _COMMAND_FLAGS = {
-    "version": "--short",
+    "version": "--short --server",
     "replace": "-f,--filename= --force",
     "get cluster": "-o,--output=",
     "get instancegroup": "-o,--output=",
@@ -49,6 +50,9 @@ class KopsCluster:
     running_groups: dict[str, Any] = field(default_factory=dict)
     blocked_groups: set[str] = field(default_factory=set)
     """The groups with a pod whose PodDisruptionBudget allows no eviction."""
+    subnets: set[str] = field(default_factory=set)
+    last_release: str = "could get cluster version"
+    """What ``kops version --server`` prints."""
 
     @property
     def is_public(self) -> bool:
@@ -65,6 +69,13 @@ class FakeKopsAccount(FakeNodeGroups):
 
     def has_private_route(self) -> bool:
         return self.is_connected and not self.cluster.is_public
+
+    def ec2_describe_subnets(self, command: AwsCommand, call: Call) -> Response:
+        cluster = self.cluster
+        if command.options["filters"] != [f"Name=tag:KubernetesCluster,Values={cluster.name}"]:
+            return {"Subnets": []}
+        names = [f"{name}.{cluster.name}" for name in sorted(cluster.subnets)]
+        return {"Subnets": [{"Tags": [{"Key": "Name", "Value": name}]} for name in names]}
 
     def require_api(self) -> KopsCluster:
         if not (self.cluster and self.cluster.running_groups):
@@ -91,8 +102,8 @@ class FakeKops:
         if command not in _COMMAND_FLAGS:
             raise ToolError(f'Error: unknown command "{command}" for "kops"')
         _, flags = parse_flags(call.arguments, f"{_GLOBAL_FLAGS} {_COMMAND_FLAGS[command]}")
-        if command == "version":
-            return "1.36.2\n"
+        if command == "version" and "--server" not in flags:
+            return f"{_get_release(call)}\n"
         store = flags.get("--state", [call.environment.get("KOPS_STATE_STORE", "")])[0]
         if not store:
             raise ToolError("Error: State Store: Required value: Please set the --state flag")
@@ -108,6 +119,9 @@ class FakeKops:
     @property
     def _cluster(self) -> KopsCluster:
         return self._account.cluster
+
+    def version(self, names: list[str], flags: Flags, call: Call) -> str:
+        return f"{_get_release(call)}\n{self._cluster.last_release}\n"
 
     def replace(self, names: list[str], flags: Flags, call: Call) -> None:
         for document in load_documents(call.read_file(flags["--filename"][0])):
@@ -173,9 +187,13 @@ class FakeKops:
         if "--yes" in flags and flags.get("--phase") == ["security"]:
             allowlist = cluster.spec["kubernetesApiAccess"]
             cluster.deployed = cluster.deployed | {"kubernetesApiAccess": allowlist}
+        if "--phase" not in flags:
+            self._check_nlb_subnets(is_preview="--yes" not in flags)
+        if "--yes" in flags and flags.get("--phase") != ["security"]:
+            cluster.subnets |= {subnet["name"] for subnet in cluster.spec["subnets"]}
         if "--yes" not in flags or "--phase" in flags:
             return
-        cluster.deployed = cluster.spec
+        cluster.deployed, cluster.last_release = cluster.spec, _get_release(call)
         if reason := call.settings.get("FAKE_QUOTA"):
             raise ToolError(f"Error: error running tasks: {reason}")
         for name, spec in cluster.groups.items():
@@ -184,6 +202,17 @@ class FakeKops:
             live[name] = NodeGroup(low, desired, high, spec.get("machineType", "m7i.large"))
             cluster.running_groups.setdefault(name, spec)
         self.export_kubeconfig(names, flags, call)
+
+    def _check_nlb_subnets(self, *, is_preview: bool) -> None:
+        cluster = self._cluster
+        if not (cluster.deployed and cluster.deployed["api"].get("loadBalancer")):
+            return
+        old, new = cluster.deployed["subnets"], cluster.spec["subnets"]
+        if {subnet["zone"] for subnet in old} - {subnet["zone"] for subnet in new}:
+            raise ToolError("Error: network load balancers do not support detaching subnets")
+        missing = {subnet["name"] for subnet in new if "id" not in subnet} - cluster.subnets
+        if missing and is_preview:
+            raise ToolError(f"Error: Subnet ID is required for subnet name={max(missing)}")
 
     def reconcile_cluster(self, names: list[str], flags: Flags, call: Call) -> None:
         self.update_cluster(names, flags, call)
@@ -219,3 +248,7 @@ class FakeKops:
         assert "--yes" in flags, "kops would ask."
         for each in (self._cluster.groups, self._cluster.running_groups, self._account.node_groups):
             each.pop(names[0], None)
+
+
+def _get_release(call: Call) -> str:
+    return call.settings.get("FAKE_KOPS_VERSION", "1.36.2")

@@ -86,7 +86,7 @@ def compare(files, old, new, preset="eks-standard"):
         ("ha-kops", "cloudformation", "read_status_with_leader", "read_status",
          FileEffects(("control-plane",))),
         ("ha-kops", "kops", "  kubelet:\n", "  kubelet:\n    cpuCFSQuota: false\n",
-         FileEffects(("control-plane", "workers"))),
+         FileEffects(kops_settings=("spec.kubelet.cpuCFSQuota",))),
     ],
 )  # fmt: skip
 def test_only_a_launch_setting_replaces_nodes(preset, target, old, new, expected):
@@ -225,11 +225,8 @@ def test_the_arguments_of_a_node_group_that_replace_its_nodes(key):
     [
         *(("InstanceGroup", key, NOTHING) for key in
           ("maxSize", "rollingUpdate", "subnets", "mixedInstancesPolicy", "suspendProcesses")),
-        *(("Cluster", key, WORKERS) for key in
-          ("kubernetesVersion", "kubelet", "containerd", "fileAssets", "hooks",
-           "sysctlParameters")),
+        ("Cluster", "kubernetesVersion", WORKERS),
         ("InstanceGroup", "image", WORKERS),
-        ("Cluster", "sshAccess", NOTHING),
     ],
 )  # fmt: skip
 def test_the_kops_settings_that_replace_nodes(kind, key, expected):
@@ -320,7 +317,7 @@ def test_the_settings_of_a_machine_pool_that_replace_its_nodes(key):
     "text",
     [
         "kind: InstanceGroup\nspec: {minSize: old}",
-        "kind: InstanceGroup\nspec: {role: old}",
+        "kind: NodePool\nspec: {role: old}",
         "kind: InstanceGroup\nspec: [old]",
         "kind: InstanceGroup\nspec: {minSize: [old]}",
     ],

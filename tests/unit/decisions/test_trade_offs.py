@@ -92,6 +92,8 @@ def test_the_text_is_for_the_platform(preset, changes, question, value, text):
         ("eks-standard", IPV6, "cni", "cilium", "IPv4 on EKS"),
         ("ha-kops", KUBEADM, "cni", "kindnet", "a manual installation"),
         ("ha-kops", {}, "cni", "kindnet", ""),
+        ("ha-kops", KUBEADM, "cni", "cilium-eni", "kops"),
+        ("ha-kops", {}, "cni", "cilium-eni", ""),
     ],
 )
 def test_an_option_names_what_the_design_lacks(preset, changes, question, value, needs):

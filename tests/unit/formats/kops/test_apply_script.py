@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.support.applied_folders import AppliedFolder
+from tests.support.applied_folders import AppliedFolder, list_writes
 from tests.support.exported_folders import answer_preset
 from tests.support.fake_tools.node_groups import NodeGroup
 from tests.support.protected_designs import PRIVATE_API
@@ -113,3 +113,43 @@ def test_outdated_nodes_with_local_volumes_always_need_a_person(tmp_path):
     folder.apply()
     running |= before  # as after a new AMI
     assert "needs your answer" in folder.run("./apply.sh --yes").output
+
+
+ZONES = ["eu-central-1a", "eu-central-1b", "eu-central-1c"]
+TWO_AZS = {"placement.zones": ZONES[:2], "control_plane.count": 1, "etcd.members": 1}
+
+
+def test_an_added_az_gets_its_subnets_before_the_main_preview(tmp_path):
+    folder = create(tmp_path, TWO_AZS)
+    folder.edit({"placement.zones": ZONES})
+    plan = folder.apply("--plan")
+    assert "kops cannot preview the other changes" in plan.output
+    assert list_writes(plan) == []
+    declined = folder.run("./apply.sh", "yes", "no")
+    assert declined.calls[-1].endswith("--phase network")
+
+    folder.apply()
+    assert "workers-eu-central-1c" in folder.account.node_groups
+    assert "subnets" not in folder.apply("--plan").output
+
+
+@pytest.mark.long
+def test_an_az_can_be_added_to_an_unfinished_creation(tmp_path):
+    folder = export_kops(tmp_path, TWO_AZS)
+    assert folder.run("./apply.sh --create --yes", FAKE_FAILURE="smoke.sh").code == 1
+    folder.edit({"placement.zones": ZONES})
+    folder.apply()
+    assert "workers-eu-central-1c" in folder.account.node_groups
+
+
+def test_the_plan_says_what_another_kops_release_does(tmp_path):
+    folder = create(tmp_path)
+
+    def plan(installed):
+        return folder.apply("--plan", FAKE_KOPS_VERSION=installed).output
+
+    assert "Warning" not in plan("1.36.2")
+    assert "kops 1.36.10 replaces every node" in plan("1.36.10")
+    assert "kops 1.36.1 rejects the update" in plan("1.36.1")
+    folder.account.cluster.last_release = "could not talk to vfs"
+    assert "cannot tell which kops last updated" in plan("1.36.2")

@@ -126,7 +126,34 @@ def list_groups(changes, role):
         "IPsec": ({"network.encryption": "ipsec"}, {"networking.cilium.encryptionType": "ipsec"}),
         "Cilium with ENIs": (
             {"network.cni": "cilium-eni"},
-            {"networking.cilium.ipam": "eni", "networking.cilium.extraConfig": None},
+            {"networking.cilium": {"ipam": "eni", "enableNodePort": True}},
+        ),
+        "and with Istio": (
+            {
+                "network.cni": "cilium-eni",
+                "mesh.kind": "istio",
+                "mesh.mode": "ambient",
+                "mesh.install": True,
+            },
+            {
+                "networking.cilium.enableBPFMasquerade": False,
+                "networking.cilium.disableMasquerade": True,
+            },
+        ),
+        "and with kube-proxy": (
+            {"network.cni": "cilium-eni", "network.kube_proxy": "iptables"},
+            {
+                "networking.cilium.enableBPFMasquerade": False,
+                "networking.cilium.disableMasquerade": True,
+            },
+        ),
+        "and with kube-proxy on public nodes": (
+            {
+                "network.cni": "cilium-eni",
+                "network.kube_proxy": "iptables",
+                "network.node_subnets": "public",
+            },
+            {"networking.cilium": {"ipam": "eni", "enableBPFMasquerade": False}},
         ),
         "and with prefixes": (
             {"network.cni": "cilium-eni", "network.prefix_delegation": True},

@@ -209,6 +209,7 @@ def test_the_prune_follows_the_deletion_of_groups():
     plan = plan_after("kops", {}, (NODE_GROUP, "old"))
     assert [step.command for step in plan.clean_up] == [
         "kops delete instancegroup old",
+        "kops rolling-update cluster --yes",
         "kops update cluster --yes --prune",
         "kops validate cluster",
     ]
@@ -219,3 +220,69 @@ def test_a_later_export_deletes_only_the_retired_group():
     plan = plan_after("kops", {}, (NODE_GROUP, "old"))
     deletions = [step.command for step in (*plan.apply, *plan.clean_up) if step.deletes]
     assert deletions == ["kops delete instancegroup old"]
+
+
+def plan_spec_edit(before, after, name="shop", version="1.35"):
+    design = build_design(BASE | {"kubernetes.version": version})
+    texts = ({"c.yaml": MANIFEST.replace("shop", name) % spec} for spec in (before, after))
+    edit = EditedFiles(Transition(design, design, bundled(), is_running=True), *texts, None)
+    return plan_rollout(edit).procedure.steps
+
+
+@pytest.mark.parametrize(
+    ("added", "checks"),
+    [("{name: b}", ["can_preview_subnets b"]), ("{name: b, id: subnet-1}", []), ("", [])],
+)
+def test_only_a_subnet_that_kops_must_create_gets_the_network_phase(added, checks):
+    steps = plan_spec_edit("subnets: [{name: a}]", f"subnets: [{{name: a}}, {added}]")
+    assert [step.check.format() for step in steps if "network" in step.command] == checks
+
+
+CLASSIC, NLB = "api: {loadBalancer: {}}", "api: {loadBalancer: {class: Network}}"
+NO_DNS = ", topology: {dns: {type: None}}"
+
+
+@named_cases(
+    "name, before, after, titles",
+    {
+        "gossip behind a Classic Load Balancer": (
+            "shop.k8s.local",
+            CLASSIC,
+            NLB + NO_DNS,
+            "Require Select Preview Move Wait Move Check Store Preview",
+        ),
+        "gossip": ("shop.k8s.local", NLB, NLB + NO_DNS, "Require Preview Move Check Store Preview"),
+        "only the load balancer": ("shop.k8s.local", CLASSIC, NLB, "Store Preview Move Wait"),
+        "a hosted zone": ("shop.acme.test", NLB, NLB + NO_DNS, "Store Preview"),
+        "a first load balancer": ("shop.k8s.local", "a: b" + NO_DNS, NLB + NO_DNS, "Store Preview"),
+    },
+)
+def test_the_api_moves_before_the_main_update(name, before, after, titles):
+    verbs = [step.title.split()[0] for step in plan_spec_edit(before, after, name) if step.title]
+    assert verbs[: verbs.index("Update")] == titles.split()
+
+
+@pytest.mark.parametrize(
+    ("command", "without", "first"),
+    [("export kubeconfig", "1.21", "1.22"), ("warn_of_other_kops", "1.23", "1.24")],
+)
+def test_an_old_release_gets_no_command_that_it_lacks(command, without, first):
+    def has_command(version):
+        steps = plan_spec_edit(CLASSIC, NLB, version=version)
+        return any(command in call.format() for step in steps for call in step.calls)
+
+    assert (has_command(without), has_command(first)) == (False, True)
+
+
+@pytest.mark.parametrize(
+    ("answer", "code"), [("No rolling-update required", 0), ("NeedsUpdate", 1)]
+)
+def test_gossip_stays_while_a_node_is_outdated(answer, code):
+    check = CLUSTER.call_function("require_current_nodes")
+    assert run_check(check, f"kops() {{ echo {answer}; }}") == ("", code)
+
+
+@pytest.mark.parametrize("error", ["Unable to reach the kubernetes API", "AccessDenied"])
+def test_only_a_rejected_certificate_leads_to_a_roll_without_a_drain(error):
+    stubs = f"kops() {{ echo {error}; false; }}; sleep() {{ :; }}"
+    assert run_check(CLUSTER.call_function("accepts_api_certificate"), stubs) == ("", 1)
