@@ -33,7 +33,7 @@ ANSWERS = (
 NAME = "shop-recommended"
 EVERY_GROUP = {"control-plane", "workers"}
 REPEATED_WRITE = re.compile(
-    rf"PUT /\?versioning|CreateChangeSet|PUT /{NAME}/(config|instancegroup/)"
+    rf"PUT /\?versioning|CreateChangeSet|PUT /{NAME}/(config|cluster-completed|instancegroup/)"
 )
 """Each run stores the manifests, and asks CloudFormation for the difference."""
 
@@ -81,7 +81,8 @@ class Deployment(NamedTuple):
         assert set(map(remove_zone, outdated)) == announced
         assert run.terminated == [each for each in before if remove_zone(each.group) in announced]
         again = self.run("./apply.sh --yes")
-        assert "No changes need to be applied" in again.output
+        # kops counts the changes of a spec in its metadata, and `kops replace` resets the count.
+        assert set(re.findall(r"\t[-+] +(\S+)", again.output)) <= {"generation:"}
         assert [write for write in again.writes if not REPEATED_WRITE.match(write)] == []
 
     def count_nodes(self) -> Counter[str]:

@@ -123,7 +123,9 @@ def find_wrong_warnings(first, second, settings):
     causes = select_settings(settings, tool_verdicts.NEW_WORKERS.get(target), tool_verdicts.DRIFT)
     added_steps = "\n".join(set(second.export.change_steps) - set(first.export.change_steps))
     causes += [*new_group, *REPLACING_STEP.findall(added_steps)]
-    if bool(causes) != bool(changes.replaced_groups) and UpdateBehavior.MANUAL not in classes:
+    # tests/conformance/test_kops_replacements.py asks kops itself.
+    is_modeled = target != "kops" and UpdateBehavior.MANUAL not in classes
+    if is_modeled and bool(causes) != bool(changes.replaced_groups):
         yield f"announces {changes.replaced_groups}, but nodes are replaced for {causes}"
     if target == "eksctl" and bool(new_group) > ("delete nodegroup" in added_steps):
         yield f"no command applies {new_group}"

@@ -48,7 +48,7 @@ NEW_WORKERS = {
     "terraform": r"aws_launch_template\.(?!depends_on)|-aws_autoscaling_group$"
     r"|aws_autoscaling_group\.(mixed|vpc_zone|for_each)",
     # kops 1.37: NewConfig in pkg/apis/nodeup/config.go, and NeedsRollingUpdateAll of its add-ons
-    "kops": r"-NodeGroup|NodeGroup\.(?!minSize|maxSize|rollingUpdate|suspendProc|autoscale)"
+    "kops": r"-NodeGroup|NodeGroup\.(?!minSize|maxSize|rollingUpdate|suspendProc|autoscale|mixed)"
     r"|Cluster\.(containerd|kubelet|kubeProxy|kubeDNS\.nodeLocal|networking\.(cilium|amazon)|assets)",
     # The Cluster API Book, "Updating Machine Infrastructure and Bootstrap Templates"
     "capa": r"(AWSMachineTemplate|KubeadmConfigTemplate|NodeadmConfig)\.|.*awsLaunchTemplate"
@@ -60,7 +60,7 @@ DRIFT = r"-NodePool|NodePool\.template|EC2NodeClass\."
 """Karpenter documentation, "Disruption"."""
 NEW_CONTROL_PLANE = {
     "cloudformation": r"EC2::LaunchTemplate\.",
-    "kops": r"ControlPlaneGroup\.|MasterGroup\.|Cluster\.(kubeAPIServer|kubeControllerManager"
+    "kops": r"(ControlPlane|Master)Group\.(?!mixed)|Cluster\.(kubeAPIServer|kubeControllerManager"
     r"|authentication|authorization|encryptionConfig|serviceAccountIssuerDiscovery|fileAssets)",
     "capa": r"ControlPlaneAWSMachineTemplate\.|KubeadmControlPlane\.(kubeadmConfigSpec|version)",
 }
