@@ -58,6 +58,7 @@ def test_a_setting_that_an_earlier_release_wrote_otherwise_may_replace_nodes(tmp
     first = export_kops({})
     earlier = replace(first, text=first.text.replace("anonymousAuth: false", "anonymousAuth: true"))
     assert describe_effects(tmp_path, earlier, export_kops(edit)) == MAY_REPLACE + "anonymousAuth"
+    assert "spec.kubelet.anonymousAuth" in (tmp_path / "apply/steps.sh").read_text()
 
 
 @pytest.mark.parametrize(

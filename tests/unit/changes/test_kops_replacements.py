@@ -39,6 +39,8 @@ def build_transition(base, edit):
     {
         "an AZ": (TWO_AZS, THREE_AZS, ALL),
         "an AZ with a hosted zone": (TWO_AZS | {"control_plane.dns": "public"}, THREE_AZS, ""),
+        "an AZ with a private one": (TWO_AZS | {"control_plane.dns": "private"}, THREE_AZS, ""),
+        "Karpenter beside a group": ({"autoscaling.interruption": "none"}, KARPENTER, ""),
         "a group's AZ": ({f"{WORKERS}.zones": ZONES[:1]}, {f"{WORKERS}.zones": ZONES}, ""),
         "Istio": ({}, ISTIO, ALL),
         "Istio on Calico": (CALICO, ISTIO, ""),

@@ -286,3 +286,26 @@ def test_gossip_stays_while_a_node_is_outdated(answer, code):
 def test_only_a_rejected_certificate_leads_to_a_roll_without_a_drain(error):
     stubs = f"kops() {{ echo {error}; false; }}; sleep() {{ :; }}"
     assert run_check(CLUSTER.call_function("accepts_api_certificate"), stubs) == ("", 1)
+
+
+def test_a_person_accepts_the_new_address_and_any_roll_without_a_drain():
+    steps = [step for step in plan_spec_edit(CLASSIC, NLB) if step.consent is Consent.PERSON]
+    assert [step.calls[0].format() for step in steps] == [
+        "kops update cluster --name shop --yes",
+        "kops rolling-update cluster --name shop --instance-group-roles master --cloudonly --yes",
+    ]
+
+
+def test_a_folder_without_a_record_of_its_subnets_looks_for_them_after_mirroring():
+    design = build_design(BASE | {"network.nat.mode": "none", "security.image_mirror": True})
+    draft = KopsExportContext(design, bundled(), "1.36")
+    files = {draft.file(): MANIFEST % "subnets: [{name: a}]"}
+    commands = [step.command for step in plan_change(draft, files, History((), design)).apply]
+    after_mirroring = commands[commands.index("kops get assets --copy") + 1]
+    assert after_mirroring == "kops update cluster --phase network"
+
+
+def test_the_plan_has_the_notices_about_kept_nodes():
+    draft = KopsExportContext(build_design(BASE | {"control_plane.spot": True}), bundled(), "1.36")
+    plan = plan_change(draft, {}, History((), build_design(BASE)))
+    assert plan.notes[-1].prose.text.startswith("Only new nodes of the control plane")
