@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
 from advisor.catalog.kops_settings import get_gossip_migration_release
+from advisor.formats.exporting.shell import format_command
 from advisor.formats.kops.planner.commands import KOPS, KopsCluster
 from advisor.formats.kops.specs import find_cluster_spec
 from advisor.formats.reader_context import get_nested
@@ -120,6 +121,6 @@ def _move_to_nlb(cluster: KopsCluster, release: tuple[int, int]) -> Iterator[Ste
             cluster.call("rolling-update cluster", *options),
             *cluster.validate().calls,
         ],
-        "kops rolling-update cluster --cloudonly --yes",
+        format_command("kops", "rolling-update", "cluster", *options),
         check=cluster.call_function("accepts_api_certificate"),
     )

@@ -16,7 +16,7 @@ from advisor.formats.exporting.history import History
 from advisor.formats.kops import isolation
 from advisor.formats.kops.ami_pins import PIN_SCRIPT, pins_amis, render_pin_script
 from advisor.formats.kops.capabilities import mirrors_assets
-from advisor.formats.kops.draft import KopsExportContext, get_state_bucket_name
+from advisor.formats.kops.draft import KopsExportContext, get_cluster_name, get_state_bucket_name
 from advisor.formats.kops.planner.commands import KEEP_AMIS, KopsCluster, build_environment
 from advisor.formats.kops.planner.etcd_members import keep_member_names, warn_of_renamed_members
 from advisor.formats.kops.planner.plan import plan_steps
@@ -47,9 +47,12 @@ def plan_change(draft: KopsExportContext, files: Mapping[str, str], history: His
     )
     plan = plan_steps(state, history)
     exists = cluster.call_function("has_kops_cluster", get_state_bucket_name(design))
+    # The manifests' name follows from the DNS mode. Only an edit of the files themselves keeps it.
+    is_renamed = get_cluster_name(history.previous or design) != draft.cluster
     return replace(
         plan,
         files=renamed,
+        fixed_fields=("control_plane.dns",) if is_renamed else (),
         notes=[
             *warn_of_renamed_members(state.documents, history),
             *(Notice(Prose(text)) for text in describe_api_host(design)),

@@ -309,3 +309,10 @@ def test_the_plan_has_the_notices_about_kept_nodes():
     draft = KopsExportContext(build_design(BASE | {"control_plane.spot": True}), bundled(), "1.36")
     plan = plan_change(draft, {}, History((), build_design(BASE)))
     assert plan.notes[-1].prose.text.startswith("Only new nodes of the control plane")
+
+
+@pytest.mark.parametrize(("dns", "fixed"), [("gossip", ("control_plane.dns",)), ("none", ())])
+def test_a_folder_that_leaves_gossip_names_another_cluster(dns, fixed):
+    draft = KopsExportContext(build_design(BASE), bundled(), "1.36")
+    history = History((), build_design(BASE | {"control_plane.dns": dns}))
+    assert plan_change(draft, {}, history).fixed_fields == fixed
