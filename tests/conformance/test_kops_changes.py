@@ -58,8 +58,8 @@ class Deployment(NamedTuple):
     root: Path
     cluster: RealKopsCluster
 
-    def run(self, command: str) -> Run:
-        run = self.cluster.run(command)
+    def run(self, command: str, *answers: str) -> Run:
+        run = self.cluster.run(command, *answers)
         assert run.code == 0, run.output[-4000:]
         return run
 
@@ -73,10 +73,10 @@ class Deployment(NamedTuple):
             groups.add("control-plane")
         return groups
 
-    def apply(self, announced: set[str]) -> None:
+    def apply(self, announced: set[str], *answers: str) -> None:
         """Run the script twice. Only the first run replaces nodes: all those of ``announced``."""
         before = self.cluster.list_instances()
-        run = self.run("./apply.sh --yes")
+        run = self.run("./apply.sh --yes", *answers)
         outdated = re.findall(r"(?m)^(\S+)\s+NeedsUpdate", run.output)
         assert set(map(remove_zone, outdated)) == announced
         assert run.terminated == [each for each in before if remove_zone(each.group) in announced]
@@ -128,7 +128,7 @@ def test_another_instance_type_replaces_only_the_workers(deployment):
 
 def test_an_upgrade_replaces_every_node(deployment):
     assert deployment.answer("kubernetes-version=1.36") == EVERY_GROUP
-    deployment.apply(EVERY_GROUP)
+    deployment.apply(EVERY_GROUP, "yes")  # only a person can start an upgrade
     versions = deployment.run("kubectl get nodes --output jsonpath={..kubeletVersion}").output
     assert {version.rpartition(".")[0] for version in versions.split()} == {"v1.36"}
 

@@ -17,6 +17,7 @@ from tests.support.real_kops.account import Account, Instance
 from tests.support.real_kops.internet import serve_internet
 from tests.support.real_kops.nodes import Nodes
 from tests.support.script_cluster.upstream import GATEWAY_API_URL, Upstream
+from tests.support.step_scripts import open_terminal
 
 PROGRAMS: Final = ("aws", "etcd", "go", "ip", "kube-apiserver", "kubectl", "unshare")
 _CHANNEL_URL: Final = "https://raw.githubusercontent.com/kubernetes/kops/master/channels/stable"
@@ -68,24 +69,24 @@ class RealKopsCluster:
             "KOPS_STATE_STORE": design.provisioner.state_store,
         }
 
-    def run(self, command: str) -> Run:
-        """Run a shell command in the folder, without a terminal."""
+    def run(self, command: str, *answers: str) -> Run:
+        """Run a shell command in the folder. Only with ``answers`` does it get a terminal."""
         self._runs += 1
         log, before = self._folder.with_name(f"run-{self._runs}.log"), self.list_instances()
         self._account.writes.clear()
-        with log.open("w") as output:
+        with log.open("w") as output, open_terminal(*answers) as terminal:
             child = subprocess.Popen(
                 ["bash", "-c", command],
                 cwd=self._folder,
                 env=self._environment,
-                stdin=subprocess.DEVNULL,
+                stdin=terminal if answers else subprocess.DEVNULL,
                 stdout=output,
                 stderr=output,
             )
-        while child.poll() is None:
-            assert not self._account.crashes, f"moto crashed at {self._account.crashes}"
-            self._nodes.reconcile()
-            time.sleep(_RECONCILE_SECONDS)
+            while child.poll() is None:
+                assert not self._account.crashes, f"moto crashed at {self._account.crashes}"
+                self._nodes.reconcile()
+                time.sleep(_RECONCILE_SECONDS)
         running = {instance.id for instance in self.list_instances()}
         terminated = [instance for instance in before if instance.id not in running]
         return Run(child.returncode, log.read_text(), list(self._account.writes), terminated)
