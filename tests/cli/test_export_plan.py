@@ -38,7 +38,7 @@ def test_a_new_kops_release_replaces_every_node(run):
     export_preset(run, "kops", "dev")
     said = run("export", "kops", "infra", "-o", "infra/", "--tool-version", "1.37").err
     said = " ".join(said.split())
-    assert "control plane or etcd instances are replaced; kops 1.37 replaces every node" in said
+    assert "the only control plane node is replaced; kops 1.37 replaces every node" in said
 
 
 def test_a_new_default_release_of_kops_is_announced(run, monkeypatch):
