@@ -107,25 +107,6 @@ def deployment(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Deployment]
         yield created
 
 
-def test_a_cluster_gets_a_third_az_and_then_three_control_plane_nodes(deployment):
-    assert deployment.answer("azs=3") == EVERY_GROUP
-    plan = deployment.run("./apply.sh --plan")
-    assert plan.writes == []
-    assert "kops cannot preview the other changes" in plan.output
-    assert "the only control plane node is replaced" in " ".join(plan.output.split())
-    deployment.apply(EVERY_GROUP)
-    assert deployment.count_nodes() == {"control-plane": 1, "workers": 3}
-
-    deployment.apply(deployment.answer("masters=3"))
-    assert deployment.count_nodes() == {"control-plane": 3, "workers": 3}
-
-
-def test_another_instance_type_replaces_only_the_workers(deployment):
-    deployment.apply(deployment.answer("pool-types=m6i.large"))
-    instances = deployment.cluster.list_instances()
-    assert {each.type for each in instances if not each.is_control_plane} == {"m6i.large"}
-
-
 def test_an_upgrade_replaces_every_node(deployment):
     assert deployment.answer("kubernetes-version=1.36") == EVERY_GROUP
     deployment.apply(EVERY_GROUP, "yes")  # only a person can start an upgrade
@@ -158,6 +139,25 @@ def test_a_protected_pod_keeps_its_node_until_its_budget_allows_the_eviction(dep
     deployment.run("kubectl delete pdb two")
     deployment.run("""kubectl patch pdb one --patch '{"spec": {"maxUnavailable": 1}}'""")
     assert node in [each.id for each in deployment.run("./apply.sh --yes").terminated]
+
+
+def test_a_cluster_gets_a_third_az_and_then_three_control_plane_nodes(deployment):
+    assert deployment.answer("azs=3") == EVERY_GROUP
+    plan = deployment.run("./apply.sh --plan")
+    assert plan.writes == []
+    assert "kops cannot preview the other changes" in plan.output
+    assert "the only control plane node is replaced" in " ".join(plan.output.split())
+    deployment.apply(EVERY_GROUP)
+    assert deployment.count_nodes() == {"control-plane": 1, "workers": 3}
+
+    deployment.apply(deployment.answer("masters=3"))
+    assert deployment.count_nodes() == {"control-plane": 3, "workers": 3}
+
+
+def test_another_instance_type_replaces_only_the_workers(deployment):
+    deployment.apply(deployment.answer("pool-types=m6i.large"))
+    instances = deployment.cluster.list_instances()
+    assert {each.type for each in instances if not each.is_control_plane} == {"m6i.large"}
 
 
 def test_the_plan_warns_if_another_release_last_updated_the_cluster(deployment):
