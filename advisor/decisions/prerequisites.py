@@ -30,6 +30,14 @@ def find_prerequisite(decision: Decision, option: Option, design: Design) -> str
     return find(option, design)
 
 
+def is_unavailable(option: Option, design: Design) -> bool:
+    """Return whether the wizard only names an option, because no later answer supplies its need.
+
+    ``ask`` still takes Cilium's ENI mode outside kops, and NET-097 then reports it.
+    """
+    return bool(option.needs) and (option.value == Cni.CILIUM_ENI or not option.applies(design))
+
+
 def lacks_gateway_to_share(design: Design) -> bool:
     """Return whether kops would create a NAT gateway in each AZ even if asked for a single one."""
     creates_gateways = uses_kops(design) and has_private_nodes(design) and not _has_egress(design)

@@ -17,6 +17,7 @@ from advisor.decisions import Step
 from advisor.decisions.questions.zone_count import ZONE_COUNT
 from advisor.formats import eksctl
 from advisor.model import paths
+from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
 from advisor.tui.decision.layout import DecisionLayout
 from advisor.tui.decision.state import DecisionState
@@ -198,3 +199,16 @@ def test_more_nodes_are_no_remedy_for_a_single_az(judge, preset: str, zones: int
     fired = (replace(evaluation.findings.fired[0], rule="AZ-006"),)
     evaluation = replace(evaluation, findings=replace(evaluation.findings, fired=fired))
     assert ("too few nodes" in render_price_basis(evaluation).plain) == (zones > 1)
+
+
+@pytest.mark.parametrize(
+    ("tool", "cni", "is_offered"),
+    [("kops", "cilium", True), ("kubeadm", "cilium", False), ("kubeadm", "cilium-eni", True)],
+)
+def test_eni_mode_is_offered_only_with_kops_or_to_a_design_that_has_it(
+    catalog, tool, cni, is_offered
+):
+    design = paths.replace(DESIGNS["ha-kops"], {"provisioner.tool": tool, "network.cni": cni})
+    question = build_question(get_question("cni"), design, catalog, None, None)
+    assert ("cilium-eni" in [choice.value for choice in question.choices]) == is_offered
+    assert "byo" in [choice.value for choice in question.choices]

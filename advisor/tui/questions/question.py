@@ -17,6 +17,7 @@ from advisor.decisions.notation import (
     STRUCTURED_INPUTS,
     format_structured_answer,
 )
+from advisor.decisions.prerequisites import is_unavailable
 from advisor.decisions.route import COMPANY_SCREEN
 from advisor.decisions.trade_offs import WrittenTradeOff
 from advisor.decisions.wording.prompts import get_prompt
@@ -194,7 +195,7 @@ def build_question(
     """Build the view model for ``decision`` in ``design``."""
     value = decisions.get_answer(decision, design, pool)
     options = decisions.list_offered_options(decision, design, catalog, pool)
-    unavailable = [o for o in options if o.needs and o.value != value and not o.applies(design)]
+    unavailable = [o for o in options if o.value != value and is_unavailable(o, design)]
     options = tuple(option for option in options if option not in unavailable)
     kind = _select_question_kind(decision, options)
     path = get_decision_field_path(decision, pool)
