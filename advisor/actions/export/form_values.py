@@ -65,7 +65,7 @@ def require_own_value(path: str, value: str | list[str] | None) -> None:
     else:
         examples = [value] if value and path in _BUCKETS and is_example_bucket(value) else []
     if examples:
-        raise AdvisorError(f'"{examples[0]}" is reserved for examples. Type one of your own.')
+        raise AdvisorError(f'"{examples[0]}" is reserved for examples. Type the real value.')
 
 
 def can_go_without_domain(design: Design) -> bool:
