@@ -36,7 +36,8 @@ def start(tmp_path, monkeypatch):
     @asynccontextmanager
     async def open_wizard(reference, size=SMALL, **options):
         context = replace(create_context(), home=tmp_path / "advisor")
-        app = AdvisorApp(prepare_wizard(context, reference, InputOptions(), **options))
+        opening = prepare_wizard(context, reference, InputOptions(), **options)
+        app = AdvisorApp(replace(opening, bucket_suffix="5e1f07ab"))
         async with app.run_test(size=size) as pilot:
             tour = Tour(pilot)
             await wait_until_idle(tour.pilot)
