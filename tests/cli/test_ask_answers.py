@@ -69,7 +69,7 @@ def test_a_fixed_question_is_not_asked_and_holds_against_typed_answers(run, home
         (["control-plane-count=2"], "Valid values: 1, 3, 5."),
         (["pool-min:web=3"], "Node groups in this design: workers."),
         (["pool-min=many"], "Type a whole number from 0 to 5,000,"),
-        (["pool-min=2.5"], "nodes.pools"),
+        (["pool-min=2.5"], "Type a whole number from 0 to 5,000"),
         (["pool-types=m6i.huge"], "Valid values: "),
         (["nat:workers=single"], "not about a node group"),
         (["etcd-members=3"], "does not apply to this design"),
