@@ -88,7 +88,7 @@ def test_kops_leaves_the_groups_out_of_its_other_rolls(change):
     assert list_kops_calls(change, "kops rolling-update", "kops update")[-1].endswith("--prune")
     rolls = list_kops_calls(change, "kops rolling-update", "kops reconcile")
     assert [c.count("db-") for c in rolls if "--instance-group" in c] == [0, 0, 1, 1, 1, 0]
-    assert len(rolls) == 5
+    assert len(rolls) == 6
 
 
 def test_kops_drains_each_retired_group_alone_and_does_not_roll_it():

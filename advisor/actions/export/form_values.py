@@ -63,7 +63,7 @@ def require_own_value(path: str, value: str | list[str] | None) -> None:
     if isinstance(value, list):
         examples = list(filter(is_example_cidr, value))
     else:
-        examples = [value] if value and path in _BUCKETS and is_example_bucket(value) else []
+        examples = [value] if path in _BUCKETS and is_example_bucket(value) else []
     if examples:
         raise AdvisorError(f'"{examples[0]}" is reserved for examples. Type the real value.')
 
