@@ -174,6 +174,8 @@ async def test_the_region_question_prices_only_the_rows_in_view(wizard, monkeypa
         assert priced == seen
 
     monkeypatch.setattr(Session, "preview", record)
+    # The next question must not displace a row that is still being priced.
+    monkeypatch.setattr("advisor.tui.threads.previews.IDLE_SECONDS", 0)
     app = wizard()
     async with app.run_test(size=(80, 24)) as pilot:
         await wait_until_idle(pilot)

@@ -62,11 +62,12 @@ class OptionPreviewer:
                 self._evaluate(following, 0, lambda _: None)
 
         def show(previews: Previews) -> None:
+            # The timer comes first: showing can start on further rows, which must cancel it.
+            if previews.is_complete:
+                self._timer = call_after(self._owner, IDLE_SECONDS, prepare_next)
             # A short table appears at once, so that its columns do not move.
             if previews.is_complete or question.kind is QuestionKind.LIST:
                 self._show(question, previews)
-            if previews.is_complete:
-                self._timer = call_after(self._owner, IDLE_SECONDS, prepare_next)
 
         self._evaluate(question, cursor, show, only)
 
