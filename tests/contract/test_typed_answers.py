@@ -17,6 +17,7 @@ from advisor.cli.creating.propose import propose as propose_command
 from advisor.decisions.lookup.typed_values import parse_typed_value
 from advisor.decisions.needs.declarations import NEEDS
 from advisor.errors import AdvisorError
+from advisor.model.amounts import parse_amount
 from advisor.model.needs.need_form import Number
 from advisor.recommend.answers.applying import get_question
 from advisor.tui.application.app import AdvisorApp
@@ -181,7 +182,11 @@ def parse(question, text):
         ("budget", "None", None),
         ("state-store", "acme-state", "s3://acme-state"),
         ("state-store", "s3://acme/kops", "s3://acme/kops"),
+        ("budget", "~", None),
+        ("budget", "not stated", None),
         ("kms-key", "none", None),
+        ("tags", "none", {}),
+        ("tags", "-", {}),
         ("backup-regions", "none", []),
         ("api-ranges", "34.56.78.90", ["34.56.78.90/32"]),
         ("api-ranges", "10.0.0.0/8, ::1  1.2.3.0/24", ["10.0.0.0/8", "::1/128", "1.2.3.0/24"]),
@@ -219,7 +224,33 @@ def test_any_text_is_a_number_in_range_or_rejected(text):
     assert 0 <= value <= 1_000_000
 
 
+@pytest.mark.slow
 def test_too_many_pods_get_an_error_that_names_the_limit():
     with pytest.raises(AdvisorError, match="traffic of 1,000,000 pods") as error:
         fix_answers(open_proposal(pods=60), [("pods", "1000000")], bundled())
     assert "150,000" in error.value.hint
+
+
+def test_a_decimal_suffix_is_a_power_of_1000():
+    assert parse_amount("64G", Number(0, 100, unit="GiB", whole=False)) == pytest.approx(59.6046)
+
+
+def test_the_first_option_has_the_number_one():
+    question, design = get_question("cni"), presets.load("ha-kops")
+    value = parse_typed_value(question, "1", design, bundled(), numbered=question.options)
+    assert value == question.options[0].value
+
+
+@pytest.mark.parametrize(
+    "text", ["40 on-demand, 60 committed-1y", "{on-demand: 40, committed-1y: 60}"]
+)
+def test_a_mix_has_two_notations(text):
+    question, design = get_question("pool-purchase"), presets.load("ha-kops")
+    value = parse_typed_value(question, text, design, bundled(), "workers")
+    assert value == {"on-demand": 40, "committed-1y": 60}
+
+
+def test_an_instance_type_of_another_architecture_is_explained():
+    question, design = get_question("pool-types"), presets.load("ha-kops")
+    with pytest.raises(AdvisorError, match="is an arm64 instance type"):
+        parse_typed_value(question, "m7g.large", design, bundled(), "workers")

@@ -55,6 +55,7 @@ def test_plain_http_is_not_offered_under_a_framework(changes):
 @pytest.mark.parametrize(
     "needs", [{"tool": "kops"}, {"tool": "eksctl"}, {"tool": "eksctl", "network": "isolated"}]
 )
+@pytest.mark.slow
 def test_a_later_domain_gets_the_answers_of_a_new_design(needs):
     design = open_proposal(pods=60, **needs).design
     assert choose_domain_answers(paths.replace(design, WITHOUT_DOMAIN), {}) == get_domain_answers(
@@ -88,3 +89,7 @@ def test_neither_nothing_nor_an_example_fills_a_value_in(path, own, rejected):
     require_own_value(path, own)
     with pytest.raises(AdvisorError):
         require_own_value(path, rejected)
+
+
+def test_a_rename_passes_over_buckets_that_are_not_set():
+    assert rename_suggested_buckets(load({BUCKETS[2]: None}), "shop") == {}
