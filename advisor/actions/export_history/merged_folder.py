@@ -25,7 +25,7 @@ from advisor.store.output_folder import FolderRecord, OutputFile, Replace
 _NO_DIGEST: Final = "merged"
 """Equals the digest of no settings, so that the resource counts as changed."""
 _WORD: Final = re.compile(r"[^\W_]+")
-_STEP_DIGEST: Final = re.compile(r"(?:REVISION=|notice-)[0-9a-f]+")
+_STEP_DIGEST: Final = re.compile(r"(?:REVISION=|notice-)[0-9a-f]+|(?:EXPORT_ID|EARLIER_IDS)=.*")
 _PADDING: Final = re.compile(r"""[ \t"']""")
 
 

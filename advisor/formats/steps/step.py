@@ -7,7 +7,7 @@ import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum, auto
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from advisor.formats.steps.calls import Call, Word
 
@@ -155,6 +155,19 @@ class Lifecycle:
     """Runs before any read, and so also with ``--plan``."""
     inspections: Sequence[Call] = ()
     """Warn of what is wrong with a finished cluster, and change nothing."""
+    creation_risks: Sequence[Call] = ()
+    """Print a warning that a creation shows at its start and its end, or nothing."""
+
+
+class ExportIds(NamedTuple):
+    """What a cluster remembers of the folder that changes it."""
+
+    current: str = ""
+    earlier: tuple[str, ...] = ()
+    """The folder's previous exports, which the current one supersedes."""
+
+
+NO_EXPORT_IDS: Final = ExportIds()
 
 
 def find_consent(prose: Sequence[Prose]) -> Consent:

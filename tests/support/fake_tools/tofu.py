@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from functools import lru_cache
+from pathlib import Path
 from typing import Any
 
 from tests.contract.hcl import Module
@@ -24,6 +25,7 @@ _COMMAND_FLAGS = {
 }
 _CLUSTER, _GROUP = "aws_eks_cluster.this", "aws_eks_node_group"
 
+_BACKEND_RECORD = ".terraform/terraform.tfstate"
 _ENTRY = "aws_eks_access_entry.admins"
 
 Flags = dict[str, list[str]]
@@ -44,6 +46,8 @@ class FakeTofu:
             raise ToolError(f'OpenTofu has no command named "{command}".')
         words, flags = parse_flags(arguments, _COMMAND_FLAGS[command])
         self._is_initialized |= command == "init"
+        if command == "init":
+            _write_data_folder(call.directory)
         if command in ("version", "init"):
             return "OpenTofu v1.12.0\n"
         if not self._is_initialized:
@@ -88,6 +92,9 @@ class FakeTofu:
         if plan["serial"] != self._serial:
             raise ToolError("Error: Saved plan is stale")
         self._serial += 1
+        if not (call.directory / _BACKEND_RECORD).exists():
+            for name in ("terraform.tfstate", "terraform.tfstate.backup"):
+                (call.directory / name).write_text("{}")
         self._apply_cluster(plan["resources"][_CLUSTER])
         if reason := call.settings.get("FAKE_QUOTA"):
             raise ToolError(f"Error: waiting for EKS Node Group create: {reason}")
@@ -149,3 +156,12 @@ def _read_module(text: str) -> dict[str, Any]:
             sizes = [module.read(block, f"{size}_size", key) for size in ("min", "desired", "max")]
             found[address] = [*sizes, module.read(block, "instance_types", key)[0]]
     return found
+
+
+def _write_data_folder(module: Path) -> None:
+    """Leave what init does: the providers, and a record only of a declared backend."""
+    (module / ".terraform/providers").mkdir(parents=True, exist_ok=True)
+    (module / ".terraform/providers/terraform-provider-aws").touch()
+    for file in module.glob("*.tf"):
+        if backend := re.search(r'(?m)^ +backend "(\w+)"', file.read_text()):
+            (module / _BACKEND_RECORD).write_text(json.dumps({"backend": {"type": backend[1]}}))

@@ -80,7 +80,7 @@ def _describe_creation() -> Iterator[str]:
     yield (
         "If this folder has no admin.conf, the script fetches that kubeconfig from the first "
         "control plane node, which needs openssl and ssm:SendCommand. It has the key of a cluster "
-        "admin, so the script adds it to .gitignore. To use it, run "
+        "admin, so never commit it. To use it, run "
         'export KUBECONFIG="$PWD/admin.conf".'
     )
 

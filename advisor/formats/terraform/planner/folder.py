@@ -44,6 +44,7 @@ def plan_change(draft: ExportDraft, history: History) -> ChangePlan:
             log_in(design),
             setup=[call_function(TERRAFORM, "choose_terraform_program")],
             inspections=[warn_of_public_api()] if is_api_private(design) else [],
+            creation_risks=[call_function(TERRAFORM, "describe_local_state")],
         ),
     )
 

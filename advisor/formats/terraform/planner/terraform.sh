@@ -65,6 +65,15 @@ is_deployment_started() {
   esac
 }
 
+# init records any backend that the module declares, including "local", in its data folder.
+describe_local_state() {
+  local record=${TF_DATA_DIR:-.terraform}/terraform.tfstate
+  [[ -f $record && $(<"$record") == *'"backend": {'* ]] && return
+  printf '%s\n' "Warning: without a backend, the Terraform state is local: $PWD/terraform.tfstate" \
+    'Keep that file, because nobody can change or destroy the cluster without it. To share it,' \
+    "enable the backend in backend.tf, and run: $TF_PROGRAM init -migrate-state"
+}
+
 # check_plan FILE
 check_plan() {
   local planned

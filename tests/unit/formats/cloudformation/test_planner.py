@@ -188,15 +188,6 @@ def test_the_folder_of_an_imported_template_gets_the_access_steps(roles, titles)
         assert format_calls(update.before[-1])[0] == "loses=$(echo yes)"
 
 
-def test_admin_conf_is_added_to_the_teams_gitignore_once(tmp_path):
-    (tmp_path / ".gitignore").write_text("ours")
-    for _ in range(2):
-        (tmp_path / "admin.conf").touch()
-        run_calls(str, call_function(KUBECONFIG, "set_admin_conf_aside"), folder=tmp_path)
-    ours, _, added = (tmp_path / ".gitignore").read_text().splitlines()
-    assert (ours, added) == ("ours", "/admin.conf*")
-
-
 @pytest.mark.parametrize(
     ("cidr", "text", "consent"),
     [
@@ -251,7 +242,6 @@ def test_admin_conf_is_fetched_without_showing_it_to_run_command(tmp_path, shell
     variables = {"FAKE_FAILURE": failure, "TMPDIR": str(tmp_path)}
     run = run_calls(answer, fetch, variables=variables, shell=shell, folder=tmp_path)
     assert "secret" not in stored[0] + run.output
-    assert "/admin.conf*" in (tmp_path / ".gitignore").read_text()
     assert not list(tmp_path.glob("tmp.*"))
     if failure:
         assert (run.code, copy.exists(), "start-session" in run.output) == (1, False, True)
