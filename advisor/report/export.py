@@ -117,11 +117,17 @@ def describe_existing_files(folder: Path, written: WrittenFolder) -> Iterator[st
             f"Replaced {_join_names(written.copied)}. If you had edits there, take them from the "
             f"copies in {format_path(folder / written.copies_folder)}"
         )
+    if written.moved:
+        copies = format_path(folder / written.copies_folder)
+        yield f"Moved {_join_names(written.moved)}, which this export does not have, to {copies}"
     if written.leftovers:
         yield f"In the folder, but not part of this output: {_join_names(written.leftovers)}."
     if edited := written.edited_leftovers:
         place = "there" if edited == written.leftovers else f"in {_join_names(edited)}"
-        yield f"The new files lack any edits that you made {place}. Repeat those that you need."
+        yield (
+            f"The new files lack any edits that you made {place}. Repeat those that you need. "
+            "Then delete the old files, because other commands may still read them."
+        )
 
 
 def _join_names(names: Sequence[str]) -> str:

@@ -10,9 +10,10 @@ from __future__ import annotations
 import json
 import os
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path, PurePosixPath
+from types import MappingProxyType
 from typing import Final, NamedTuple
 
 from advisor.errors import StorageError
@@ -28,6 +29,7 @@ from advisor.store.files import (
 
 STAGING_FOLDER: Final = ".k8s-advisor-pending"
 _JOURNAL: Final = f"{STAGING_FOLDER}/journal"
+_NOTHING: Final = f"{STAGING_FOLDER}/nothing"
 _POINTERS: Final = "folders-in-progress"
 """Lists unfinished folders in the data folder, so that any later command can restore them."""
 
@@ -83,13 +85,17 @@ def lock_output_folder(folder: Path) -> Iterator[None]:
         os.close(handle)
 
 
-def replace_files(folder: Path, replacements: Sequence[FileReplacement]) -> None:
-    """Write all ``replacements`` or none. The caller holds the folder's lock.
+def replace_files(
+    folder: Path,
+    replacements: Sequence[FileReplacement],
+    moves: Mapping[str, str] = MappingProxyType({}),
+) -> None:
+    """Make all ``replacements`` and ``moves``, or none. The caller holds the folder's lock.
 
     Raises:
         StorageError: A write failed, and the folder has its old content.
     """
-    renames = [
+    writes = [
         _Rename(
             file.name,
             f"{STAGING_FOLDER}/{number}.new",
@@ -98,19 +104,15 @@ def replace_files(folder: Path, replacements: Sequence[FileReplacement]) -> None
         )
         for number, file in enumerate(replacements)
     ]
-    for name in (name for rename in renames for name in (rename.name, rename.old)):
-        if not is_inside_folder(folder, name):
-            raise StorageError(
-                f"Cannot write {format_path(folder / name)}: a symbolic link leads out of "
-                f"{format_path(folder)}.",
-                hint="Nothing was written. Replace the link with a folder, or choose another one.",
-            )
+    # A move is a replacement for which nothing is staged.
+    renames = writes + [_Rename(name, _NOTHING, new, digest="") for name, new in moves.items()]
+    _require_inside_folder(folder, renames)
     new_folders = _list_missing_folders(folder, renames)
     _leave_pointer(folder)
     current = folder
     try:
         (folder / STAGING_FOLDER).mkdir(mode=0o700)
-        for file, rename in zip(replacements, renames, strict=True):
+        for file, rename in zip(replacements, writes, strict=True):
             current = folder / file.name
             _stage_file(folder / rename.staged, file)
             if current.is_file():
@@ -123,7 +125,8 @@ def replace_files(folder: Path, replacements: Sequence[FileReplacement]) -> None
             current = folder / rename.name
             if os.path.lexists(current):
                 current.rename(folder / rename.old)
-            (folder / rename.staged).rename(current)
+            if rename.staged != _NOTHING:
+                (folder / rename.staged).rename(current)
         _sync_parents(folder, renames)
         (folder / _JOURNAL).unlink()
     except BaseException as error:
@@ -134,6 +137,16 @@ def replace_files(folder: Path, replacements: Sequence[FileReplacement]) -> None
         raise
     sync_folder(folder / STAGING_FOLDER)
     _clean_up(folder)
+
+
+def _require_inside_folder(folder: Path, renames: Sequence[_Rename]) -> None:
+    for name in (name for rename in renames for name in (rename.name, rename.old)):
+        if not is_inside_folder(folder, name):
+            raise StorageError(
+                f"Cannot write {format_path(folder / name)}: a symbolic link leads out of "
+                f"{format_path(folder)}.",
+                hint="Nothing was written. Replace the link with a folder, or choose another one.",
+            )
 
 
 def roll_back_folder(folder: Path) -> bool:

@@ -11,7 +11,7 @@ import json
 import os
 import re
 import stat
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from enum import Enum, auto
@@ -21,6 +21,7 @@ from types import MappingProxyType
 from typing import Any, Final, NamedTuple
 
 from advisor.errors import StorageError
+from advisor.model.git_ignore import GIT_IGNORE, add_missing_lines
 from advisor.model.text import printable
 from advisor.store.content_digests import MARKDOWN, compute_content_digest, has_same_content
 from advisor.store.files import (
@@ -119,11 +120,13 @@ class WrittenFolder:
     """Replaced files that may have had edits. Each has a copy in ``copies_folder``."""
     copies_folder: str = ""
     leftovers: tuple[str, ...] = ()
-    """Files that an earlier output had and this one does not. They are not deleted."""
+    """Files that an earlier output had and this one does not, and that stay in place."""
     backends: tuple[str, ...] = ()
     """Files that received the Terraform backend of a replaced file."""
     edited_leftovers: tuple[str, ...] = ()
     """The ``leftovers`` that have or may have edits, which the new files lack."""
+    moved: tuple[str, ...] = ()
+    """Unedited files of an earlier output that are now in ``copies_folder``."""
 
 
 class FolderWrite(NamedTuple):
@@ -131,6 +134,8 @@ class FolderWrite(NamedTuple):
 
     result: WrittenFolder
     replacements: tuple[FileReplacement, ...]
+    moves: Mapping[str, str]
+    """The new name of each file that is only moved."""
 
 
 class EditedFilesError(StorageError):
@@ -207,7 +212,7 @@ def write_output_folder(
 def apply_folder_write(folder: Path, planned: FolderWrite) -> None:
     """Carry out a write that was planned since ``open_output_folder``, in whole or not at all."""
     if planned.replacements:
-        replace_files(folder, planned.replacements)
+        replace_files(folder, planned.replacements, planned.moves)
 
 
 def plan_folder_write(
@@ -219,16 +224,19 @@ def plan_folder_write(
     overwrite: bool = False,
     export: Any = None,
     copy_all: bool = False,
+    obsolete: Collection[str] = (),
 ) -> FolderWrite:
     """Return what writing ``files`` would do to a ``folder`` with ``record``.
 
     ``export`` replaces that part of the record. ``copy_all`` also copies the unedited files.
+    The ``obsolete`` files of an earlier output move to the copies, unless they were edited.
 
     Raises:
         EditedFilesError: The user wrote or edited one of the files, and ``overwrite`` is not set.
     """
     earlier = record or FolderRecord({})
     recorded = earlier.digests.get(kind.name, {})
+    files = [_merge_ignore_file(folder, file) for file in files]
     kept = [file.name for file in files if is_kept(folder, file, kind, record)]
     generated = [file for file in files if file.name not in kept]
     changed = [file for file in generated if _needs_writing(folder, file, kind, earlier)]
@@ -248,6 +256,10 @@ def plan_folder_write(
     if copy_all:
         changed = generated
         copied = [file.name for file in generated if os.path.lexists(folder / file.name)]
+    moved = [name for name in sorted(leftovers) if name in obsolete and name not in dropped]
+    moved = [name for name in moved if is_inside_folder(folder, name)]
+    leftovers = {name: digest for name, digest in leftovers.items() if name not in moved}
+    copied = [*copied, *moved]
     copies_folder = _choose_copies_folder(folder) if copied else ""
     copy_names = {name: f"{copies_folder}/{name}{COPY_SUFFIX}" for name in copied}
     # An edited leftover is the user's file from now on, and does not stop the next write.
@@ -267,8 +279,19 @@ def plan_folder_write(
         copies_folder,
         tuple(sorted(leftovers)),
         edited_leftovers=dropped,
+        moved=tuple(moved),
     )
-    return FolderWrite(result, tuple(replacements))
+    return FolderWrite(result, tuple(replacements), {name: copy_names[name] for name in moved})
+
+
+def _merge_ignore_file(folder: Path, file: OutputFile) -> OutputFile:
+    """Add the team's lines to a ``.gitignore``. A linked or write-protected one stays as it is."""
+    path = folder / file.name
+    if path.name != GIT_IGNORE or path.is_symlink() or not os.access(path, os.W_OK):
+        return file
+    if (existing := read_content(path)) is None:
+        return file
+    return file._replace(data=add_missing_lines(existing, file.data), replace=Replace.ALWAYS)
 
 
 def _record_files(
@@ -357,7 +380,7 @@ def _list_bookkeeping_files(
     text = json.dumps(data, indent=1, sort_keys=True) + "\n"
     if not _is_up_to_date(folder / RECORD, file := OutputFile(RECORD, text.encode())):
         yield file
-    gitignore = f"{COPIES_FOLDER}/.gitignore"
+    gitignore = f"{COPIES_FOLDER}/{GIT_IGNORE}"
     if copied and not os.path.lexists(folder / gitignore):
         yield OutputFile(gitignore, b"*\n")
 

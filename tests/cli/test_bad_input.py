@@ -188,7 +188,7 @@ def test_a_folder_is_no_file(run: Run, tmp_path: Path) -> None:
         "ha-kops.yaml", "README.md", "COVERAGE.md", "addons", "aws", ".k8s-advisor-files",
         "common.sh", "pin-amis.sh", "preflight.sh", "prepare.sh", "smoke.sh", "teardown.sh",
         "cluster.design.yaml", "change.sh", "restore-etcd.sh", "apply.sh", "apply",
-        ".gitattributes",
+        ".gitattributes", ".gitignore",
     }  # fmt: skip
 
 

@@ -32,7 +32,7 @@ def test_a_folder_gets_every_file_and_the_commands_in_order(run: Run, tmp_path: 
     files = (*export.files, *export.deployment_files)
     names = {export.file, *(file.name for file in files), "README.md", "COVERAGE.md"}
     names |= {".k8s-advisor-files", "change.sh", "cluster.design.yaml"}
-    names |= {".gitattributes", "apply.sh", "apply/steps.sh", "apply/library.sh"}
+    names |= {".gitattributes", ".gitignore", "apply.sh", "apply/steps.sh", "apply/library.sh"}
     written = [path for path in (tmp_path / "out").rglob("*") if path.is_file()]
     assert {path.relative_to(tmp_path / "out").as_posix() for path in written} == names
     assert os.access(tmp_path / "out" / "addons" / "install.sh", os.X_OK)

@@ -9,6 +9,7 @@ import yaml
 
 from advisor import presets
 from advisor.actions.export.folder import update_export_directory
+from advisor.actions.export_history.kept_ingress import find_unsafe_defaults
 from advisor.actions.finding_fix import find_fix
 from advisor.catalog import bundled
 from advisor.changes.guards import list_losses
@@ -275,6 +276,8 @@ def test_a_stored_design_keeps_its_defaults_until_they_are_fixed(run, home, tmp_
     assert read_defaults(file) == NEW_INGRESS_DEFAULTS
     remove_new_defaults(file)
     run("export", "eksctl", "a-recommended", "-o", "a/")
+    notice = run("export", "eksctl", "a/", "-o", "a/").err
+    assert "keeps an unsafe default (LB-025)" in notice
     for options in (("--answer", "pods=150"), ("--recommended",)):
         assert run("ask", "a-recommended", "--no-input", *options).code == 0
         assert read_defaults(file) == EARLIER
@@ -299,3 +302,9 @@ def test_a_stored_design_keeps_its_defaults_until_they_are_fixed(run, home, tmp_
     assert run("export", "eksctl", "a", "-o", "a/").code == 0
     values = yaml.safe_load((tmp_path / f"a/addons/values/{CONTROLLER}.yaml").read_text())
     assert SCHEME not in values
+
+
+@pytest.mark.parametrize(("defaults", "rules"), [({}, []), (EARLIER, ["LB-025", "LB-026"])])
+def test_the_unsafe_defaults_of_a_folder_are_the_findings_of_check(defaults, rules):
+    design = answer_preset("eks-standard", ALB | defaults)
+    assert [each.rule for each in find_unsafe_defaults(design, evaluate_design)] == rules

@@ -50,7 +50,12 @@ def test_the_recommended_folder_is_small(tmp_path: Path, tool: str | None, targe
     assert len(files) <= 24
     short = {path.name for path, text in files.items() if text.count("\n") <= 10}
     # Without system nodes to select, this chart needs only seven values.
-    assert short <= {"aws-load-balancer-controller.yaml", "change.sh", ".gitattributes"}
+    assert short <= {
+        "aws-load-balancer-controller.yaml",
+        "change.sh",
+        ".gitattributes",
+        ".gitignore",
+    }
     code = re.sub(r"(?m)^ *#.*", "", bash)
     functions = re.findall(r"(?m)^(\w+)\(\)", code)
     assert [name for name in functions if not re.search(rf"\b{name}\b(?!\(\))", code)] == []

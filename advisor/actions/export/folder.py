@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
-from pathlib import Path, PurePosixPath
+from pathlib import Path
 from typing import Final, NamedTuple
 
+from advisor.actions.export.backends import carry_backends_over, list_unset_backends
 from advisor.actions.export.design_file import DesignPlace, FolderEditsError, plan_design_file
 from advisor.actions.export.file_effects import FileEffects
 from advisor.actions.export.folder_files import (
@@ -22,6 +23,7 @@ from advisor.actions.export_history.changes import (
     ExportChanges,
     restrict_to_new_cluster,
 )
+from advisor.actions.export_history.dropped_files import list_obsolete_files
 from advisor.actions.export_history.earlier_export import (
     EarlierExport,
     read_earlier_state,
@@ -44,7 +46,8 @@ from advisor.formats.input_files import DESIGN_FILE
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.recommend.main_answers import AnswerComparison, compare_main_answers
-from advisor.store.files import format_path, read_destination, read_file
+from advisor.rules import Finding
+from advisor.store.files import format_path, read_file
 from advisor.store.folder_transaction import check_write_is_finished
 from advisor.store.output_folder import (
     FolderWrite,
@@ -96,6 +99,10 @@ class FolderUpdate(NamedTuple):
     """Whether this changes an export that had missing values, and so may not have been deployed."""
     is_uncreated: bool = False
     """Whether the user has said that the cluster was not created."""
+    unset_backends: tuple[str, ...] = ()
+    """The backend file of each Terraform root module whose state would be local."""
+    unsafe_defaults: tuple[Finding, ...] = ()
+    """Set by ``plan_export``, which has the user's rules and waivers."""
 
     @property
     def changes_cluster(self) -> bool:
@@ -233,7 +240,7 @@ def _plan_update(
     if record is not None:
         record = _complete_record(record, files, earlier, place, overwrite)
     replaced = [file for file in files.values() if not is_kept(path, file, EXPORT, earlier.files)]
-    backends = list(_carry_backends_over(path, replaced))
+    backends = list(carry_backends_over(path, replaced))
     files |= {file.name: file for file in backends}
     # Without the earlier design, only the earlier files show what has changed.
     is_change_unknown = earlier.record is None and not is_first and record is not None
@@ -245,6 +252,7 @@ def _plan_update(
         overwrite=overwrite,
         export=serialize_record(record) if record else None,
         copy_all=bool(fixed) or is_change_unknown,
+        obsolete=list_obsolete_files(earlier.digests, files),
     )
     written = _note_other_files(path, write.result, backends)
     if earlier.files is None and not is_first:
@@ -267,6 +275,7 @@ def _plan_update(
         tuple(row for row in answers if row.differs),
         was_draft=draft is not None,
         is_uncreated=is_uncreated,
+        unset_backends=list_unset_backends(path, list(files.values())),
     )
     return update, write
 
@@ -280,8 +289,9 @@ def _complete_record(
 ) -> ExportRecord:
     """Replace the design file in ``files`` with an edit of the folder's, and record both."""
     folder, last = earlier.folder, earlier.record
-    retired = (name for name in earlier.digests if name not in files and (folder / name).exists())
-    record = replace(record, retired_files=tuple(sorted(retired)))
+    retired = {name for name in earlier.digests if (folder / name).exists()}
+    retired.update(earlier.retired_files)
+    record = replace(record, retired_files=tuple(sorted(retired.difference(files))))
     if DESIGN_FILE not in files:
         return record
     planned = plan_design_file(
@@ -307,33 +317,10 @@ def _note_other_files(
         for pattern in _READ_WITH_THE_EXPORT
         for file in path.glob(pattern)
     }
-    unused = present.difference(written.files).union(written.leftovers)
+    unused = present.difference(written.files, written.moved).union(written.leftovers)
     return replace(
         written,
         kept=tuple(name for name in written.kept if not name.endswith(GIT_ATTRIBUTES)),
         leftovers=tuple(sorted(name for name in unused if OVERRIDES_FOLDER not in name)),
         backends=tuple(file.name for file in backends),
     )
-
-
-def _carry_backends_over(folder: Path, files: Sequence[OutputFile]) -> Iterator[OutputFile]:
-    """Yield a backend file for each backend that is enabled in a file about to be replaced.
-
-    Without its backend, Terraform would start from an empty state and create a second cluster.
-    """
-    replaced = [
-        file.name
-        for file in files
-        if file.name.endswith(".tf") and not file.is_user_owned and (folder / file.name).is_file()
-    ]
-    for name in replaced:
-        from advisor.formats.terraform.writing.backend import BACKEND_FILE, extract_backend
-
-        if (backend := extract_backend(read_destination(folder / name))) is None:
-            continue
-        backend_file = PurePosixPath(name).with_name(BACKEND_FILE)
-        path = folder / backend_file
-        existing = read_destination(path)
-        if extract_backend(existing) is None:
-            data = existing + b"\n" + backend if existing else backend
-            yield OutputFile(str(backend_file), data)

@@ -159,7 +159,7 @@ def are_only_readmes(names: Iterable[str]) -> bool:
 def _find_effects(export: Export, record: ExportRecord, earlier: EarlierExport) -> FileEffects:
     files = [file for file in list_output_files(export, ()) if file.name != DESIGN_FILE]
     generated = {file.name: file.data for file in files}
-    # A file that the last export no longer had stays in the folder, but was not deployed with it.
+    # A file that the last export no longer had can be in the folder, but was not deployed with it.
     names = {*earlier.digests, *generated}.difference(earlier.retired_files)
     new = read_folder_files(earlier.folder, _list_added_files(earlier, generated))
     old = read_folder_files(earlier.folder, sorted(names)) | new

@@ -105,6 +105,7 @@ def plan_export(
     if output is None:
         return StreamExport(result)
     from advisor.actions.export import file, folder  # slow to import
+    from advisor.actions.export_history.kept_ingress import find_unsafe_defaults
 
     path, export = Path(output), result.export
     if write_back is not None:
@@ -123,7 +124,9 @@ def plan_export(
         place=request.locate_design(),
         is_preview=is_preview,
     )
-    return FolderExport(result, planned)
+    unsafe = find_unsafe_defaults(planned.update.export.design, request.evaluator)
+    update = planned.update._replace(unsafe_defaults=unsafe)
+    return FolderExport(result, planned._replace(update=update))
 
 
 def plan_new_base(request: ExportRequest, written: FileExport) -> WriteBack | None:

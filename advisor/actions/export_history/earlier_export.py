@@ -48,7 +48,7 @@ class EarlierExport:
 
     @property
     def retired_files(self) -> Sequence[str]:
-        """The recorded files that only exports before the last one had."""
+        """The files that only exports before the last one had."""
         return self.record.retired_files if self.record else ()
 
     def list_files(self) -> list[str]:
@@ -60,7 +60,7 @@ class EarlierExport:
             for pattern in ("aws/*.yaml", "*-endpoints.yaml")
             for file in self.folder.glob(cluster + pattern)
         )
-        return [*(name for names in digests for name in names), *templates]
+        return [*(name for names in digests for name in names), *self.retired_files, *templates]
 
 
 def read_earlier_state(

@@ -23,7 +23,10 @@ from advisor.model.queries.ingress_traffic import retire_unused_defaults
 from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from advisor.model.vocabulary import LoadBalancerKind
 from advisor.recommend.stages.ingress import prefers_alb
+from advisor.rules import Finding
+from advisor.session import DesignEvaluator
 
+_UNSAFE_DEFAULTS: Final = ("LB-025", "LB-026")
 _CNI: Final = "network.cni"
 _FOLLOWING_THE_CNI: Final = (
     "network.prefix_delegation", "network.pod_cidr", "network.service_cidr",
@@ -72,6 +75,14 @@ def keep_ingress_settings(
         name: getattr(again, name) for name in ("render_deployment", "plan_change", "regions")
     }
     return replace(export, design=again.design, **addons), tuple(fields)
+
+
+def find_unsafe_defaults(design: Design | None, evaluate: DesignEvaluator) -> tuple[Finding, ...]:
+    """Return the findings about the unsafe defaults of earlier releases that ``design`` keeps."""
+    defaults = NEW_INGRESS_DEFAULTS.items()
+    if design is None or all(paths.get(design, path) == value for path, value in defaults):
+        return ()
+    return tuple(each for each in evaluate(design).findings.fired if each.rule in _UNSAFE_DEFAULTS)
 
 
 def _list_earlier_defaults(earlier: Design, design: Design, *, is_preset: bool) -> list[str]:

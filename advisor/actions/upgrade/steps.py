@@ -14,6 +14,13 @@ from advisor.actions.loading.cluster import Cluster
 from advisor.actions.upgrade.files import SEPARATE_SHARED_VALUES, StepFiles
 from advisor.actions.upgrade.plan import UpgradeResult
 from advisor.errors import AdvisorError, ExitCode
+from advisor.inputs.git.commands import run_git
+from advisor.model.git_ignore import (
+    DEPLOYMENT_PATTERNS,
+    GIT_IGNORE,
+    build_file_pattern,
+    format_ignore_file,
+)
 from advisor.store.designs import DesignStore, SavedDesignFile
 from advisor.store.output_folder import (
     OutputFile,
@@ -129,8 +136,30 @@ def write_step_files(
         outputs.append(
             OutputFile(name, text.encode(errors="surrogateescape"), name.endswith(".sh"))
         )
+    outputs.append(_build_ignore_file(outputs))
     with open_output_folder(folder):
         return write_output_folder(folder, outputs, _UPGRADE, overwrite=overwrite)
+
+
+def _build_ignore_file(outputs: Sequence[OutputFile]) -> OutputFile:
+    """Return a ``.gitignore`` that also hides each copy of a file that is kept out of Git."""
+    private = [file.name for file in outputs if file.copy_of and _is_private(file.copy_of)]
+    text = format_ignore_file((*DEPLOYMENT_PATTERNS, *map(build_file_pattern, private)))
+    return OutputFile(GIT_IGNORE, text.encode(errors="surrogateescape"), is_user_owned=True)
+
+
+def _is_private(source: Path) -> bool:
+    """Return whether Git ignores a file. Outside a repository, any variables file counts."""
+    path = source.resolve()
+    try:
+        ignored = run_git(
+            path.parent,
+            *("ls-files", "--others", "--ignored", "--exclude-standard"),
+            f":(literal){path.name}",
+        )
+    except AdvisorError:
+        return ".tfvars" in source.name
+    return bool(ignored)
 
 
 def _name_copies(stem: str, files: StepFiles, *, several_sources: bool) -> dict[str, str]:

@@ -39,8 +39,10 @@ def write_folder(
     if dry_run:
         print_report(join_blocks(notice, *details), stderr=True)
         for name, data in update.new_contents:
-            print_diff(path / name, data.decode())
-        count = format_count(len(update.new_contents), "file")
+            print_diff(path / name, data.decode(errors="replace"))
+        for name in update.written.moved:
+            print_diff(path / name, "")
+        count = format_count(len(update.new_contents) + len(update.written.moved), "file")
         verdict = f"Nothing was written. The export would change {count} in {format_path(path)}."
         print_report(verdict + "\n", stderr=True)
         return

@@ -20,6 +20,7 @@ from advisor.formats.steps.lines import Command, Detail, Heading
 from advisor.formats.steps.summary import ListedStep
 from advisor.model.documents.document import write_design
 from advisor.model.documents.folder_design import convert_to_folder_design
+from advisor.model.git_ignore import DEPLOYMENT_PATTERNS, GIT_IGNORE, format_ignore_file
 from advisor.model.markdown import escape_literal, format_code_block, format_markdown_rows
 from advisor.plan.addresses.table import NUMBER_COLUMNS, RANGE_HEADINGS, SUBNET_HEADINGS, TITLE
 from advisor.text import capitalize_first
@@ -50,6 +51,12 @@ _STATE_LABELS: Final = (
     (State.EXPRESSED, "Exported"),
     (State.APPROXIMATED, "Approximated"),
     (State.NOT_EXPRESSIBLE, "Not exported"),
+)
+_IGNORE_FILE: Final = ExportFile(
+    GIT_IGNORE,
+    format_ignore_file(DEPLOYMENT_PATTERNS),
+    "Keeps credentials, saved plans and providers out of Git",
+    is_user_owned=True,
 )
 _LONGEST_STEP: Final = 2_000
 """A field can have several manual steps, and none of them may be cut off."""
@@ -84,7 +91,7 @@ def list_files_with_readme(export: Export) -> tuple[ExportFile, ...]:
         *render_folder_scripts(export),
         ExportFile(COVERAGE, _render_coverage(export), "How each design field was exported"),
     )
-    files = (*files, *_list_git_attributes(files))
+    files = (*files, *_list_git_attributes(files), _IGNORE_FILE)
     return (*files, ExportFile(README, _render_readme(export, files), "Deployment instructions"))
 
 

@@ -29,7 +29,6 @@ from advisor.formats.steps.summary import list_notice_texts, quote_script_path, 
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import UNREAD_SWITCHES, Application, Design, cluster_exists, is_imported
 from advisor.model.documents.folder_design import NOT_DEPLOYED, list_different_fields
-from advisor.model.queries.ingress_traffic import list_public_defaults
 from advisor.plan.traffic.replication import list_additional_cluster_regions
 from advisor.report.changes.node_pool_counts import name_exported_setting, omit_repeated_minimums
 from advisor.report.layout.screen import Screen, Style
@@ -59,8 +58,7 @@ def describe_changes(update: FolderUpdate, said: Collection[str] = ()) -> Iterat
             "traffic. Only the folder's design has them, so run k8s-advisor check on the folder "
             "for the risks and their fixes."
         )
-        if update.export.design and list_public_defaults(update.export.design):
-            yield "Load balancers stay internet-facing by default (LB-025)."
+    yield from _describe_unsafe_defaults(update)
     changes = update.changes
     if changes is None or update.is_first:
         if not update.is_first:
@@ -80,6 +78,17 @@ def describe_changes(update: FolderUpdate, said: Collection[str] = ()) -> Iterat
     if effects and not changes.fixed_fields:
         yield "On a running cluster:"
         yield from map(Detail, dict.fromkeys(effects))
+
+
+def _describe_unsafe_defaults(update: FolderUpdate) -> Iterator[str]:
+    """Yield the risks that every export repeats, because a team may never run ``check``."""
+    if update.unset_backends:
+        yield (
+            "Without a backend, the Terraform state is a local file, which a pipeline loses. "
+            f"Enable one in {join_first(update.unset_backends, _MAX_FILES)}."
+        )
+    for finding in update.unsafe_defaults:
+        yield f"The folder keeps an unsafe default ({finding.rule}). {finding.message}"
 
 
 def _list_changed_settings(update: FolderUpdate, changes: ExportChanges) -> list[str]:

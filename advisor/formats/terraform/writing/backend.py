@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import json
 from typing import Final
 
 from advisor.formats.terraform.hcl.parser import list_blocks, parse_source
 
 BACKEND_FILE: Final = "backend.tf"
+_KINDS: Final = ("backend", "cloud")
 
 
 def extract_backend(source: bytes) -> bytes | None:
@@ -17,6 +19,16 @@ def extract_backend(source: bytes) -> bytes | None:
         if settings.kind != "terraform":
             continue
         for block in list_blocks(settings.body, ""):
-            if block.kind in ("backend", "cloud"):
+            if block.kind in _KINDS:
                 return b"terraform {\n  " + source[block.spot.start : block.spot.end] + b"\n}\n"
     return None
+
+
+def has_json_backend(source: bytes) -> bool:
+    """Return whether a ``.tf.json`` file has a ``backend`` or ``cloud`` block."""
+    try:
+        settings = json.loads(source)["terraform"]
+        blocks = settings if isinstance(settings, list) else [settings]
+        return any(kind in block for block in blocks for kind in _KINDS)
+    except (ValueError, TypeError, KeyError, RecursionError):
+        return False

@@ -53,7 +53,10 @@ def build_header(deployment: Deployment, required: Sequence[str]) -> Instruction
     needs = []
     if required:
         needs.append(f"Set {', '.join(required)} in terraform.tfvars.")
-    needs.append("To share the state, first enable the backend in backend.tf.")
+    needs.append(
+        "First enable the backend in backend.tf. Without one, the state is a local file, which a "
+        "pipeline loses with its runner."
+    )
     program = (
         "The script runs the program that wrote the lock file, or else tofu if it is installed. "
         "To choose, set TF_PROGRAM to tofu or terraform. Both accept the same arguments. "

@@ -99,6 +99,7 @@ def test_a_folder_gets_a_file_for_each_kind_of_machine() -> None:
     files = {each.name: each.text for each in list_files_with_readme(found)}
     assert sorted(files) == [
         ".gitattributes",
+        ".gitignore",
         "COVERAGE.md",
         "README.md",
         "change.sh",
