@@ -334,5 +334,5 @@ def test_without_a_record_any_leftover_may_have_been_edited(tmp_path, has_record
         (tmp_path / RECORD).unlink()
     fewer = export({"security.secrets_encryption": False})
     written = preview_export_directory(fewer, tmp_path, bundled(), overwrite=True).written
-    assert written.leftovers
-    assert written.edited_leftovers == (() if has_record else written.leftovers)
+    assert (bool(written.moved), bool(written.leftovers)) == (has_record, not has_record)
+    assert written.edited_leftovers == written.leftovers

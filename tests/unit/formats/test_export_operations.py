@@ -71,15 +71,16 @@ def test_manual_steps_are_sentences() -> None:
 
 
 @pytest.mark.slow
-def test_files_of_an_earlier_export_are_named_and_kept(tmp_path: Path) -> None:
+def test_files_of_an_earlier_export_are_moved_to_the_copies(tmp_path: Path) -> None:
     first = write_export_directory(
         export_preset("kops", "dev", {"platform.backup_tool": True}), tmp_path
     )
     assert first.leftovers == ()
     second = write_export_directory(export_preset("kops", "dev"), tmp_path)
-    assert list(second.leftovers) == sorted(set(first.files) - set(second.files))
-    assert "addons/values/velero.yaml" in second.leftovers
-    assert all((tmp_path / name).is_file() for name in second.leftovers)
+    assert list(second.moved) == sorted(set(first.files) - set(second.files))
+    assert "addons/values/velero.yaml" in second.moved
+    assert all((tmp_path / second.copies_folder / f"{n}.bak").is_file() for n in second.moved)
+    assert not any((tmp_path / name).exists() for name in second.moved)
 
 
 @pytest.mark.slow

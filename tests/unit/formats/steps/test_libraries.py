@@ -16,7 +16,7 @@ from advisor.formats.steps.library import (
     merge_functions,
     read_functions,
 )
-from advisor.formats.steps.scripts import LIFECYCLE, RUNNER, render_single_script
+from advisor.formats.steps.scripts import EXPORT_CHECK, LIFECYCLE, RUNNER, render_single_script
 from advisor.formats.steps.step import Notice, Phase, Procedure, Step
 from tests.support.step_scripts import shellcheck, shellcheck_files
 from tests.unit.formats.steps.sandbox import (
@@ -37,10 +37,18 @@ FILES = [
     if path.read_text().startswith("# shellcheck shell=bash")
 ]
 """The scripts of a bundle and of an instance are checked where they are assembled."""
-RUNNERS = [f"formats/steps/{library.path}" for library in (RUNNER, LIFECYCLE)]
+RUNNERS = [f"formats/steps/{library.path}" for library in (RUNNER, EXPORT_CHECK, LIFECYCLE)]
 STANDBYS = "formats/exporting/standbys.sh"
 """It is never pasted, and runs another apply.sh."""
-HOOKS = {"steps", "notices", "set_up", "cluster_exists", "log_in", "inspect_cluster"}
+HOOKS = {
+    "steps",
+    "notices",
+    "set_up",
+    "cluster_exists",
+    "log_in",
+    "inspect_cluster",
+    "describe_creation_risks",
+}
 STEPS = (guard(1), once("a"), ensure("b", REVIEW), retire("c"), retire("d"))
 
 
