@@ -1,17 +1,36 @@
 """The decisions about a folder's IDs, ignore file, backend and dropped files."""
 
+import subprocess
 from pathlib import Path
 
 import pytest
 
 from advisor.actions.export.backends import list_unset_backends
+from advisor.actions.export.folder_files import EXPORT
 from advisor.actions.export_history.dropped_files import list_obsolete_files
 from advisor.errors import StorageError
 from advisor.formats.exporting.export_ids import MAX_EARLIER_IDS, track_export
 from advisor.formats.exporting.history import History
-from advisor.model.git_ignore import add_missing_lines, build_file_pattern
+from advisor.formats.terraform.writing.pod_subnets import NETWORK_MODULE
+from advisor.model.git_ignore import (
+    DEPLOYMENT_PATTERNS,
+    GIT_IGNORE,
+    add_missing_lines,
+    build_file_pattern,
+    format_ignore_file,
+)
 from advisor.store.folder_transaction import FileReplacement, replace_files
-from advisor.store.output_folder import OutputFile
+from advisor.store.output_folder import (
+    COPIES_FOLDER,
+    OutputFile,
+    apply_folder_write,
+    plan_folder_write,
+    read_record,
+)
+
+IGNORE_FILE = OutputFile(
+    GIT_IGNORE, format_ignore_file(DEPLOYMENT_PATTERNS).encode(), is_user_owned=True
+)
 
 
 def export_in_turn(*exports):
@@ -106,3 +125,39 @@ def test_a_failed_move_restores_the_folder(tmp_path, monkeypatch):
     with pytest.raises(StorageError):
         replace_files(folder, [FileReplacement("a", b"new", 0o644)], {"b": "1/b", "c": "1/c"})
     assert {path.name: path.read_text() for path in folder.iterdir()} == {n: n for n in "abc"}
+
+
+def write(folder, files, **options):
+    planned = plan_folder_write(folder, files, EXPORT, read_record(folder), **options)
+    apply_folder_write(folder, planned)
+    return planned.result
+
+
+def test_git_ignores_what_a_deployment_leaves_except_the_state(tmp_path):
+    (tmp_path / GIT_IGNORE).write_text("ours")
+    write(tmp_path, [IGNORE_FILE])
+    ignored = ["ours", "admin.conf", "a.kubeconfig", "a.pem", "plan", "plan.json"]
+    ignored += [f"{NETWORK_MODULE}/plan", f"{NETWORK_MODULE}/.terraform/provider"]
+    ignored += [".terraform.tfstate.lock.info", "terraform.tfstate.1798887631.backup"]
+    tracked = ["terraform.tfstate", "errored.tfstate", ".terraform.lock.hcl", "docs/plan"]
+    subprocess.run(["git", "init", "-q"], cwd=tmp_path, check=True)
+    command = ["git", "-c", "core.excludesFile=", "check-ignore", *ignored, *tracked]
+    assert subprocess.check_output(command, cwd=tmp_path, text=True).split() == ignored
+
+
+def test_a_linked_ignore_file_stays_a_link(tmp_path):
+    (tmp_path / "shared").touch()
+    (tmp_path / GIT_IGNORE).symlink_to("shared")
+    assert write(tmp_path, [IGNORE_FILE]).kept == (GIT_IGNORE,)
+    assert (tmp_path / GIT_IGNORE).is_symlink()
+
+
+def test_a_dropped_file_moves_only_within_its_folder(tmp_path):
+    folder = tmp_path / "folder"
+    folder.mkdir()
+    write(folder, [OutputFile("old", b"")])
+    (folder / COPIES_FOLDER).symlink_to(tmp_path)
+    with pytest.raises(StorageError, match="a symbolic link leads out"):
+        replace_files(folder, [], {"old": f"{COPIES_FOLDER}/old"})
+    (folder / COPIES_FOLDER).unlink()
+    assert write(folder, [], obsolete=["old"]).moved == ("old",)
