@@ -52,7 +52,9 @@ def resolve(design: Design, catalog: Catalog, target: Target) -> Installation:
     """Return the add-ons of ``design`` on ``target``, in installation order."""
     entries, variables = load_entries(), build_variables(design, target)
     version = minor_version(target.kubernetes_version or design.kubernetes.version)
-    names = _sort_for_installation(entries, entries.list_selected(variables))
+    external = design.origin.external_addons
+    selected = [name for name in entries.list_selected(variables) if name not in external]
+    names = _sort_for_installation(entries, selected)
     addons: list[Addon] = []
     for name in names:
         context = _build_addon_variable(name, entries, variables, target, version, catalog)

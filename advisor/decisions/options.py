@@ -11,7 +11,6 @@ from typing import Final
 from advisor.catalog import Catalog
 from advisor.decisions.conditions import keeps_overlay
 from advisor.decisions.decision import Decision, Input, Option, Value, get_platform_key
-from advisor.decisions.patches.region_changes import list_zone_names
 from advisor.decisions.registry import are_values_equal, find_node_group
 from advisor.decisions.trade_offs import find_trade_off, list_platform_differences
 from advisor.decisions.wording.figures import explain
@@ -19,10 +18,10 @@ from advisor.decisions.wording.labels import label
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.sections.infrastructure import NodePool
+from advisor.model.values.zone_names import ZONE_LETTERS, list_zone_names
 from advisor.model.vocabulary import Tool
 from advisor.versions import is_minor_in_range
 
-_LETTERS: Final = "abcdef"
 _CATALOG_ARCHITECTURE: Final = {"amd64": "x86_64", "arm64": "arm64"}
 
 
@@ -146,7 +145,7 @@ def _list_zone_options(design: Design, catalog: Catalog) -> list[Option]:
     count = len(catalog.book(region).zone_ids) or 3
     # Older accounts can have the letters that newer ones lack.
     names = sorted(
-        {*(region + letter for letter in _LETTERS[:count]), *list_zone_names(region, count)}
+        {*(region + letter for letter in ZONE_LETTERS[:count]), *list_zone_names(region, count)}
     )
     ids = design.placement.zone_ids
     return [

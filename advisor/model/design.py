@@ -604,6 +604,9 @@ class Origin(Section):
     of IAM users and Kubernetes groups. An export to another tool names it."""
     assumed_zones: tuple[str, ...] = Field(default=(), max_length=100)
     """AZ names that stand in for those chosen at deployment. The number of AZs is still known."""
+    external_addons: tuple[str, ...] = Field(default=(), max_length=100)
+    """The add-ons that an export leaves to your own configuration, because the imported file only
+    suggests them. Only the record of an exported folder sets this."""
     omitted_tags: tuple[str, ...] = Field(default=(), max_length=MOST_OMITTED_TAGS)
     """Keys of the imported tags that account.tags cannot hold, with * for unknown keys. The files
     keep them, and an export names them. Delete an entry when you no longer need the tag."""

@@ -102,6 +102,7 @@ def format_folder_export(
     return [
         screen.paint(f"Wrote {files} to {format_path(folder)}. Start with {README}.", Style.BOLD),
         *screen.wrap(contents),
+        *screen.wrap(join_sentences(*exported.selection_notes)),
         *screen.format_notes(map(Cell, describe_existing_files(folder, written))),
     ]
 

@@ -22,6 +22,7 @@ from advisor.formats.registry import get_reader
 from advisor.inputs import InputKind, InputOptions, ResolvedInput
 from advisor.model.design import Design
 from advisor.model.documents.design_merge import merge_designs
+from advisor.model.imported.assumed_zones import copy_assumed_zones
 from advisor.model.vocabulary import PoolKind
 from advisor.session import DesignEvaluator
 
@@ -120,7 +121,7 @@ class ClusterFiles:
             raise AdvisorError(
                 f"Cannot edit directory {self.input.name}: fix needs a single file for this "
                 f"format.",
-                hint="Pass one file, or combine the YAML documents into one file.",
+                hint="Run the command on one file at a time.",
             )
         return OriginalFile(self.text, self.imported.source, self.catalog, self.design)
 
@@ -141,7 +142,9 @@ class ClusterFiles:
         if self.imported is None:
             return replace(self, input=edited, design=edited.design())
         imported = edited.read(self.catalog, release)
-        design = merge_designs(self._unedited_design, imported.design, self.design)
+        before = copy_assumed_zones(self.design, self._unedited_design)
+        after = copy_assumed_zones(self.design, imported.design)
+        design = merge_designs(before, after, self.design)
         return replace(self, input=edited, design=design, imported=imported, release=release)
 
     @cached_property

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any
 
+from advisor.addons.stand_ins import (
+    clear_stand_ins,
+    list_uncleared_fields,
+    mark_external_addons,
+)
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
 from advisor.formats.base import ExportChange
@@ -18,7 +23,11 @@ from advisor.formats.writing import Export, ExportFile, export
 from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.merge import DocumentEdit
 from advisor.formats.yaml.splice import NotMergedError, apply_edits_to_text
+from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design
+from advisor.model.imported.assumed_zones import (
+    copy_assumed_zones,
+)
 from advisor.model.queries.ingress_traffic import copy_ingress_defaults
 from advisor.store.files import compute_digest
 
@@ -72,10 +81,15 @@ class OriginalFile:
             return RebasedDesign(design)
         return rebase_edits(design, self._imported, self.text)
 
-    def matches(self, design: Design) -> bool:
-        """Return whether the unedited file already describes ``design``."""
-        before = copy_ingress_defaults(design, self._before)  # no cluster file states them
-        return before.model_copy(update={"origin": design.origin}) == design
+    def matches(self, design: Design, kept: Collection[str] = ()) -> bool:
+        """Return whether the unedited file already describes ``design``.
+
+        A confirmed stand-in outside ``kept`` is a change, because its add-on may need an IAM role.
+        """
+        before = self._align_original(design)
+        if not _has_same_values(before, design):
+            return False
+        return _has_same_values(clear_stand_ins(before, kept), clear_stand_ins(design, kept))
 
     @property
     def is_exportable(self) -> bool:
@@ -86,21 +100,19 @@ class OriginalFile:
             return False
 
     def edit_to_match(self, design: Design) -> str:
-        """Return the file's text, edited to match ``design``.
+        """Return the file's text, edited to match ``design``. A confirmed value is no edit.
 
         Raises:
             ExportError: The target cannot express the design.
-            NotMergedError: See ``merge_export``.
+            NotMergedError: See ``_merge``.
         """
         if self._last_edit[0] != design:
-            wanted, text = self.rebase(design).design, self.text
-            if not self.matches(wanted):
-                text = self.merge_export(export(self._source.name, wanted, self._catalog), wanted)
-            self._last_edit = design, text
+            wanted = self.rebase(design).design
+            self._last_edit = design, self._merge(wanted, list_uncleared_fields(wanted))
         return self._last_edit[1]
 
-    def merge_export(self, exported: Export, design: Design) -> str:
-        """Return the file's text with the changes from ``exported``, the export of ``design``.
+    def _merge(self, design: Design, kept: Collection[str] = ()) -> str:
+        """Return the file's text with the changes from the export of ``design``.
 
         A stored design must have been rebased. If the design is unchanged, the text is returned
         byte for byte.
@@ -109,55 +121,64 @@ class OriginalFile:
             NotMergedError: The original design cannot be exported, or the file's YAML syntax
                 prevents the edits.
         """
-        if self.matches(design):
+        if self.matches(design, kept):
             return self.text
-        return apply_edits_to_text(self.text, self._compute_edits(exported, design))
+        return apply_edits_to_text(self.text, self._compute_edits(design, kept))
 
     def list_edits(self, design: Design) -> Sequence[DocumentEdit]:
         """Return the edits that ``edit_to_match`` makes, and raise like it."""
         wanted = self.rebase(design).design
-        if self.matches(wanted):
-            return ()
-        return self._compute_edits(export(self._source.name, wanted, self._catalog), wanted)
+        kept = list_uncleared_fields(wanted)
+        return () if self.matches(wanted, kept) else self._compute_edits(wanted, kept)
 
-    def _compute_edits(self, exported: Export, design: Design) -> Sequence[DocumentEdit]:
-        original = self._export_original_like(design)
+    def _compute_edits(self, design: Design, kept: Collection[str]) -> Sequence[DocumentEdit]:
+        exported = self._export(design, kept)
+        original = self._export_original_like(design, kept)
         change = ExportChange(
-            copy_ingress_defaults(design, self._before),
+            self._align_original(design),
             design,
             _parse_export_documents(original),
             _parse_export_documents(exported),
         )
         return self._source.merge(self._foreign, change, self._catalog)
 
-    def build_merged_export(self, exported: Export, design: Design) -> Export:
-        """Return ``exported`` with the edited file as its text. Raises like ``merge_export``."""
-        changed = replace(exported, text=self.merge_export(exported, design), holds_design=False)
+    def build_merged_export(self, design: Design, kept: Collection[str] = ()) -> Export:
+        """Return the export of ``design``, with the edited file as its text.
+
+        ``kept`` has the stand-ins and add-ons that a folder keeps. Raises like ``edit_to_match``.
+        """
+        selected = mark_external_addons(clear_stand_ins(design, kept), self._before, kept)
+        selected = update_origin(selected, location=None)
+        exported = export(self._source.name, selected, self._catalog)
+        changed = replace(exported, text=self._merge(design, kept))
         if not self._source.splits_exports:
             return changed
-        return self._source.split_export(changed, self._export_original_like(design))
+        return self._source.split_export(changed, self._export_original_like(design, kept))
 
     def list_additional_files(self, design: Design) -> tuple[ExportFile, ...]:
         """Return the additional files that ``design`` needs but the original file did not."""
         if not self._source.splits_exports:
             return ()
         design = self.rebase(design).design
-        return self.build_merged_export(
-            export(self._source.name, design, self._catalog), design
-        ).files
+        return self.build_merged_export(design).files
 
-    def _export_original_like(self, design: Design) -> Export:
-        """Export the unedited design. The earlier defaults that ``design`` keeps are no edits."""
+    def _export(self, design: Design, kept: Collection[str]) -> Export:
+        return export(self._source.name, clear_stand_ins(design, kept), self._catalog)
+
+    def _align_original(self, design: Design) -> Design:
+        """Return the unedited design. The earlier defaults that ``design`` keeps are no edits."""
+        return copy_ingress_defaults(design, copy_assumed_zones(design, self._before))
+
+    def _export_original_like(self, design: Design, kept: Collection[str]) -> Export:
         original = self._original_export
-        before = copy_ingress_defaults(design, self._before)
-        if before is self._before:
-            return original
-        return export(self._source.name, before, self._catalog)
+        before = self._align_original(design)
+        is_same = clear_stand_ins(before, kept) == original.design
+        return original if is_same else self._export(before, kept)
 
     @cached_property
     def _original_export(self) -> Export:
         try:
-            return export(self._source.name, self._before, self._catalog)
+            return self._export(self._before, ())
         except AdvisorError as problem:
             raise NotMergedError(
                 f"Cannot edit the imported file because its original design cannot be exported: "
@@ -205,16 +226,8 @@ def find_outdated_values(cluster: Cluster) -> tuple[OutdatedValue, ...]:
         return ()
 
 
-def export_as_edit_of_original(
-    exported: Export, design: Design, origin: str, catalog: Catalog
-) -> Export:
-    """Return ``exported``, the export of ``design``, as an edit of the imported text ``origin``.
-
-    Raises:
-        NotMergedError: See ``OriginalFile.merge_export``.
-    """
-    file = open_original_file(origin, exported.target, catalog)
-    return file.build_merged_export(exported, design)
+def _has_same_values(one: Design, other: Design) -> bool:
+    return one.model_copy(update={"origin": other.origin}) == other
 
 
 def _parse_export_documents(exported: Export) -> list[dict[str, Any]]:

@@ -39,6 +39,7 @@ from advisor.model.design import Design
 from advisor.model.documents.baseline import read_baseline
 from advisor.model.documents.design_merge import merge_designs
 from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.imported.assumed_zones import copy_assumed_zones
 from advisor.model.queries.ingress_traffic import copy_ingress_defaults
 from advisor.model.text import printable
 from advisor.rules import Finding, Severity
@@ -200,6 +201,8 @@ def plan_write_back(
     if not any(file.editable for file in files.input.files):
         raise NotMergedError(f"Cannot edit {files.input.name}: it is a generated file.")
     merges_exports = get_reader(source.format).merges_exports
+    if (reading := copy_assumed_zones(design, files.design)) is not files.design:
+        files = replace(files, design=reading)
     base, own, base_text = _find_own_changes(design, source, files, overwrite=overwrite)
     # These differ from today's reading without any edit, and must not count as answers.
     base, own = (copy_ingress_defaults(files.design, each) for each in (base, own))
@@ -290,7 +293,7 @@ def _find_own_changes(
         original = open_original_file(source.text, source.format, files.catalog)
         own = original.rebase(design).design
         if earlier is None or files.text == source.text:
-            return original.design, own, source.text
+            return copy_assumed_zones(design, original.design), own, source.text
         return earlier, own, ""
     base = read_baseline(design)
     if base is None:

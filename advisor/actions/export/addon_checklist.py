@@ -8,6 +8,10 @@ from typing import Final, NamedTuple
 
 from advisor import decisions
 from advisor.addons.resolution import resolve
+from advisor.addons.stand_ins import (
+    clear_stand_ins,
+    list_essential_fields,
+)
 from advisor.addons.target import infer_target
 from advisor.catalog import Catalog
 from advisor.cost.excluded_charges import list_unpriced_choices
@@ -73,8 +77,9 @@ class AddonChecklist(NamedTuple):
     implied: tuple[str, ...]
 
 
-def build_addon_checklist(design: Design, catalog: Catalog) -> AddonChecklist:
+def build_addon_checklist(design: Design, catalog: Catalog, target: str = "") -> AddonChecklist:
     """Return what the export of ``design`` installs. Each question has at most one optional row."""
+    design = clear_stand_ins(design, list_essential_fields(design, target))
     installation = resolve(design, catalog, infer_target(design))
     installed = {
         addon.name: addon.title

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -13,7 +13,13 @@ from stat import S_IFREG
 from typing import Final
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
+from advisor.actions.export.conversion_notes import (
+    describe_unmodeled_settings,
+    describe_unusable_zones,
+    read_imported_text,
+)
 from advisor.actions.export.guessed_capacity import describe_guessed_capacity
+from advisor.actions.export.joined_templates import reject_joined_templates
 from advisor.actions.export.refusals import (
     CORRECTED_BY_EXPORTS,
     find_startup_errors,
@@ -25,6 +31,12 @@ from advisor.actions.loading.cluster import Cluster
 from advisor.actions.loading.load import switch_to_folder_design
 from advisor.actions.tool_versions import resolve_supported_release
 from advisor.addons.resolution import describe_missing_releases
+from advisor.addons.stand_ins import (
+    SELECTING_FIELDS,
+    clear_stand_ins,
+    list_essential_fields,
+    list_kept_selections,
+)
 from advisor.catalog import Catalog
 from advisor.cost import Bill
 from advisor.cost.omissions import list_gaps
@@ -41,6 +53,10 @@ from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design, Origin, is_imported
 from advisor.model.documents.baseline import is_unedited
 from advisor.model.gaps import Gap
+from advisor.model.imported.assumed_zones import (
+    keep_assumed_zones,
+    list_assumed_zones,
+)
 from advisor.model.sections.company import COMPANY_FIELDS
 from advisor.model.vocabulary import Tool
 from advisor.plan.kubernetes_version import describe_expired_version
@@ -134,6 +150,15 @@ def export(cluster: Cluster, target: str, *, tool_version: str | None = None) ->
     Raises:
         AdvisorError: The target or its version is unknown, or it cannot create such a cluster.
     """
+    result = prepare_export(cluster, target, tool_version=tool_version)
+    reject_joined_templates(target, result.text)
+    return result
+
+
+def prepare_export(
+    cluster: Cluster, target: str, *, tool_version: str | None = None
+) -> ExportResult:
+    """Export like ``export``, but accept several templates, which a write-back edits one by one."""
     cluster.require_known_pods()
     cluster = switch_to_folder_design(cluster)
     try:
@@ -162,9 +187,16 @@ def _export_cluster(cluster: Cluster, target: str, tool_version: str | None) -> 
     )
     source_format = cluster.imported.source if cluster.imported else design.origin.tool
     if source_format != target:
-        return _warn_of_generation(generate(design), "")
-    if cluster.imported is not None and not get_reader(target).merges_exports:
-        warning = "This export was generated from the design, not by editing your original files."
+        if cluster.imported is None:
+            original = cluster.original_text()
+            return convert_imported_design(design, original, context.catalog, generate)
+        return _warn_of_generation(generate(design), describe_unmodeled_settings(cluster.imported))
+    can_edit = cluster.keeps_source and get_reader(target).merges_exports
+    if cluster.imported is not None and not can_edit:
+        warning = join_sentences(
+            "This export was generated from the design, not by editing your original files.",
+            describe_unmodeled_settings(cluster.imported),
+        )
         return _warn_of_generation(generate(design), warning)
     if cluster.imported is not None:
         design = cluster.without_manifests.design  # objects beside the file are no edits of it
@@ -187,24 +219,31 @@ def export_and_check_design(
         ExportError: The target cannot express the design, or the version is not supported.
     """
     version = _select_tool_version(target, design, tool_version)
+    essentials = list_essential_fields(design, target)
     if tool_version is not None and target in set(Tool):
         changes = {"provisioner.tool": target, "provisioner.version": version}
         design = paths.replace(design, changes)
     # The design in a folder names the tool of its files. An import names that of its source.
     written = design if is_imported(design) else convert_to_target(design, target)
     written = update_origin(written, location=None)  # the folder's design has no local path
-    exported = replace(writing.export(target, written, catalog), holds_design=True)
+
+    def write(wanted: Design, kept: Collection[str]) -> Export:
+        selected = clear_stand_ins(wanted, (*essentials, *kept))
+        return replace(writing.export(target, selected, catalog), holds_design=True)
+
+    exported = write(written, ())
     if target == Tool.TERRAFORM and design.origin.running:
         from advisor.formats.terraform.takeover import is_takeover  # only live imports need this
 
         if is_takeover(design):  # it creates nothing that AWS could reject
-            return ExportResult(design, exported, ())
+            return ExportResult(design, replace(exported, design=written), ())
     checked = _with_target_provisioner(target, design, version)
     evaluation = evaluator(checked)
     expired = describe_expired_version(checked, catalog, evaluation.today)
     guessed = describe_guessed_capacity(design, catalog)
     estimate = join_sentences(_describe_estimate(evaluation.bill), guessed)
     exported = replace(exported, version_warning=expired, estimate=estimate)
+    exported = _add_export_after(exported, written, write)
     rejected = [
         finding
         for finding in evaluation.findings.refused
@@ -223,6 +262,34 @@ def export_and_check_design(
     errors = (f for f in evaluation.findings.fired if f.severity is Severity.ERROR)
     others = tuple(finding for finding in errors if finding.rule not in named)
     return ExportResult(design, exported, refused, other_errors=others, guessed_capacity=guessed)
+
+
+def _add_export_after(
+    exported: Export, design: Design, write: Callable[[Design, Collection[str]], Export]
+) -> Export:
+    """Return the export of an import with the means to adapt it to an earlier one."""
+
+    def export_after(earlier: Design | None) -> Export:
+        earlier = earlier or design
+        wanted = keep_assumed_zones(design, list_assumed_zones(earlier))
+        return _copy_dated_notes(exported, write(wanted, list_kept_selections(design, earlier)))
+
+    return replace(exported, export_after=export_after) if is_imported(design) else exported
+
+
+def _copy_dated_notes(source: Export, exported: Export) -> Export:
+    return replace(exported, version_warning=source.version_warning, estimate=source.estimate)
+
+
+def convert_imported_design(
+    design: Design,
+    original: OriginalFileText,
+    catalog: Catalog,
+    generate: Callable[[Design], ExportResult],
+) -> ExportResult:
+    """Generate another tool's files, with a warning of what only the ``original`` has."""
+    unmodeled = describe_unmodeled_settings(read_imported_text(original, catalog))
+    return _warn_of_generation(generate(design), unmodeled)
 
 
 def _describe_estimate(bill: Bill) -> str:
@@ -276,12 +343,12 @@ def _describe_unread_settings(cluster: Cluster) -> str:
 
 
 def _warn_of_generation(result: ExportResult, warning: str) -> ExportResult:
-    """Files that are generated lack the access that only the imported ones have."""
+    """Add ``warning``, and name the access and the AZs that generated files get wrong."""
     if "origin.other_access" in result.unsupported:  # a takeover imports every entry
         names = result.design.origin.other_access
         lost = f"The export leaves out access that a design cannot hold: {'; '.join(names)}."
         warning = f"{warning} {lost}".lstrip()
-    return replace(result, warning=warning)
+    return replace(result, warning=join_sentences(warning, describe_unusable_zones(result.design)))
 
 
 def _edit_original_file(
@@ -291,7 +358,7 @@ def _edit_original_file(
     catalog: Catalog,
     generate: Callable[[Design], ExportResult],
 ) -> ExportResult:
-    from advisor.actions.editing.rewrite import export_as_edit_of_original, open_original_file
+    from advisor.actions.editing.rewrite import open_original_file
     from advisor.formats.edit_risks import list_edit_risks
 
     try:
@@ -308,11 +375,12 @@ def _edit_original_file(
         result = generate(wanted)
     except ExportError as error:
         # The tools accept files that an export would not write, such as one without public subnets.
-        if not file.matches(wanted) or file.is_exportable:
+        if not file.matches(wanted, SELECTING_FIELDS) or file.is_exportable:
             raise
         result = _export_original_file_alone(target, wanted, text, error)
     else:
-        edited = export_as_edit_of_original(result.export, result.design, text, catalog)
+        edited = _copy_dated_notes(result.export, file.build_merged_export(result.design))
+        edited = _add_export_after(edited, result.design, file.build_merged_export)
         result = replace(result, export=edited, risks=list_edit_risks(target, text, edited.text))
         if result.refused:
             with suppress(ExportError):

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from advisor.actions.export.design import rename_main_file_in_commands
+from advisor.actions.export.joined_templates import reject_joined_templates
 from advisor.actions.export.request import ExportRequest
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.actions.export_history.earlier_export import read_earlier_export
@@ -79,6 +80,7 @@ def check_destination(
         OccupiedDestinationError: They may only with ``overwrite``.
         AdvisorError: They may not.
     """
+    reject_joined_templates(export.target, export.text)
     if not is_folder:
         content = read_destination(path)
         if path.exists() and content in (b"", render_file(export, path).encode(errors="replace")):

@@ -28,6 +28,7 @@ from advisor.actions.export_history.earlier_export import (
     read_folder_files,
 )
 from advisor.actions.export_history.kept_ingress import keep_ingress_settings
+from advisor.actions.export_history.kept_stand_ins import keep_stand_ins
 from advisor.actions.export_history.placeholders import export_earlier_draft, is_first_cluster
 from advisor.actions.export_history.record import ExportRecord, serialize_record
 from advisor.catalog import Catalog
@@ -210,6 +211,7 @@ def _plan_update(
 ) -> tuple[FolderUpdate, FolderWrite]:
     earlier = read_earlier_state(path, export.design, catalog, overwrite=overwrite)
     is_first = earlier.record is None and not is_earlier_output(path, EXPORT)
+    export = keep_stand_ins(export, earlier)
     kept: tuple[str, ...] = ()
     if not place.is_in(path):  # a change of the folder's own design is always meant
         is_saved = place.file is not None

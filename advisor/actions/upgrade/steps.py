@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from advisor.actions.editing.file_edits import save_file_edits
+from advisor.actions.export.joined_templates import reject_joined_templates
 from advisor.actions.loading.cluster import Cluster
 from advisor.actions.upgrade.files import SEPARATE_SHARED_VALUES, StepFiles
 from advisor.actions.upgrade.plan import UpgradeResult
@@ -117,6 +118,7 @@ def write_step_files(
         stem = f"{number:02}-{'stop-' if step.rung.stop else ''}{step.rung.end}"
         names = _name_copies(stem, files, several_sources=bool(result.source.files))
         for source, name in names.items():
+            reject_joined_templates(result.source.source, files.after[source])
             data = files.after[source].encode("utf-8", errors="surrogateescape")
             outputs.append(OutputFile(name, data, copy_of=Path(source)))
         if result.source.files:

@@ -98,18 +98,25 @@ def print_export(
     dry_run: bool = False,
 ) -> int:
     """Write an export to stdout, a file or a directory, and return the exit code."""
+    from advisor.actions.export.design import prepare_export
     from advisor.actions.export.plan import OVERWRITE, Override, RejectedExport, plan_export
     from advisor.actions.export.request import ExportRequest
     from advisor.store.designs import DesignStore
 
     request = ExportRequest.from_cluster(cluster, DesignStore())
     overrides = OVERWRITE if overwrite else Override.NOTHING
+    path = None if output == "-" else output
     try:
         plan = plan_export(
             request,
             target,
-            None if output == "-" else output,
-            partial(api.export, cluster, target, tool_version=tool_version),
+            path,
+            partial(
+                api.export if path is None else prepare_export,
+                cluster,
+                target,
+                tool_version=tool_version,
+            ),
             tool_version=tool_version or "",
             overrides=overrides | Override.ERRORS if force else overrides,
             is_preview=dry_run,

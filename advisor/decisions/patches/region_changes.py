@@ -17,6 +17,7 @@ from advisor.decisions.patches.geographies import find_geography, suggest_second
 from advisor.model.derived_fields import is_derived
 from advisor.model.design import Design
 from advisor.model.sections.infrastructure import NodePool
+from advisor.model.values.zone_names import list_zone_names
 from advisor.model.vocabulary import EtcdTopology, PoolKind, RegionMode
 
 STANDBY_PERCENT: Final = 25
@@ -25,17 +26,6 @@ FAILOVER_SETTINGS: Final = ("regions.standby_percent", "regions.dns_routing")
 """A multi-Region strategy only suggests these."""
 
 _MOST_ZONES: Final = 3
-_ZONE_LETTERS_BY_REGION: Final = {"ap-northeast-1": "acd", "ca-central-1": "abd", "us-west-1": "ac"}
-"""The Regions in which accounts do not get the first letters of the alphabet (seen in 2026-12).
-
-In Tokyo, creating a subnet in ap-northeast-1b fails (awslabs/sbt-aws#66). In us-west-1, newer
-accounts have only two AZs (AWS Regions and Availability Zones user guide), whose letters vary.
-"""
-
-
-def list_zone_names(region: str, count: int) -> list[str]:
-    """Return the names that most accounts have for the first ``count`` AZs of a Region."""
-    return [region + letter for letter in _ZONE_LETTERS_BY_REGION.get(region, "abcdef")[:count]]
 
 
 def default_zones(region: str, count: int) -> list[str]:

@@ -9,10 +9,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Container, Iterator, Mapping
+from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
 from pydantic import ValidationError
 
+from advisor.addons.stand_ins import (
+    SELECTING_FIELDS,
+    is_guess,
+)
 from advisor.formats.editing.changed_readings import CHANGED_READINGS, Difference, detect_release
 from advisor.formats.import_result import ImportResult
 from advisor.formats.yaml.splice import NotMergedError
@@ -20,6 +25,7 @@ from advisor.model.design import Design
 from advisor.model.documents.baseline import read_baseline, record_baseline
 from advisor.model.gaps import GapKind
 from advisor.model.imported.assumed_fields import is_assumed, remove_answered_fields
+from advisor.model.imported.assumed_zones import copy_assumed_zones
 from advisor.model.queries.ingress_traffic import copy_ingress_defaults
 from advisor.model.text import printable
 
@@ -59,9 +65,11 @@ def record_imported_values(design: Design, of_file: Design) -> Design:
     ``of_file`` is the design of the imported file alone, without the objects beside it.
     """
     differences = list_differences(dump_values(of_file), dump_values(design))
-    origin = design.origin.model_copy(
-        update={"from_objects": tuple(path for path, _, _ in differences)}
-    )
+    fields = [path for path, _, _ in differences]
+    for path in SELECTING_FIELDS:  # an object can also confirm a guess
+        if is_guess(of_file, path) and not is_guess(design, path) and path not in fields:
+            fields.append(path)
+    origin = design.origin.model_copy(update={"from_objects": tuple(fields)})
     return record_baseline(design.model_copy(update={"origin": origin}))
 
 
@@ -71,6 +79,7 @@ def rebase_edits(stored: Design, current: ImportResult, text: str) -> RebasedDes
     Raises:
         NotMergedError: An edit does not fit today's reading.
     """
+    current = replace(current, design=copy_assumed_zones(stored, current.design))
     stored_values = dump_values(stored)
     current_values = dump_values(copy_ingress_defaults(stored, current.design))
     if (baseline := read_baseline(stored)) is not None:
@@ -85,6 +94,14 @@ def rebase_edits(stored: Design, current: ImportResult, text: str) -> RebasedDes
     if stored.origin.assumed:
         assumed = drop_confirmed(assumed, stored.origin.assumed, {path for path, _, _ in replaced})
     inferred = stored.origin.inferred if baseline else origin.inferred
+    # Software that the objects beside the file install is no answer of the user.
+    for path in SELECTING_FIELDS:
+        if path not in stored.origin.from_objects or path in edited:
+            continue
+        if path in origin.inferred:
+            inferred = inferred | {path: origin.inferred[path]}
+        elif is_assumed(origin.assumed, path):
+            assumed.setdefault(path, origin.assumed.get(path))
     origin = origin.model_copy(update={"assumed": assumed, "inferred": inferred})
     try:
         design = Design.model_validate(merged | {"origin": origin})

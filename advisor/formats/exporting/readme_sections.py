@@ -36,7 +36,8 @@ def list_readme_lines(export: Export) -> list[str]:
     else:
         lines += _describe_change(export)
     opening = list(takewhile(_precedes_cluster, lines))
-    return [*opening, *_describe_cluster(export.design), export.estimate, *lines[len(opening) :]]
+    summary = (*_describe_cluster(export.design), export.estimate, *export.selection_notes)
+    return [*opening, *summary, *lines[len(opening) :]]
 
 
 def _precedes_cluster(line: str) -> bool:

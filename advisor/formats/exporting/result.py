@@ -120,6 +120,20 @@ class Export:
     """Returns the lines that create the cluster, if ``header`` leaves that to ``apply.sh``."""
     unsupported_addons: tuple[str, ...] = field(default=(), compare=False)
     """The titles of the add-ons that have no known release for the Kubernetes version."""
+    export_after: Callable[[Design | None], Export] | None = field(
+        default=None, compare=False, repr=False
+    )
+    """Exports an import again, and keeps what its stand-ins selected in a folder's earlier design.
+    Without that design, it keeps all that they select."""
+
+    @property
+    def selection_notes(self) -> tuple[str, ...]:
+        """What the folder of an import sets up and leaves out where its files were silent."""
+        if not (self.design and self.render_deployment and self.design.origin.assumed):
+            return ()
+        from advisor.addons.stand_ins import describe_selections  # only imports need this
+
+        return tuple(describe_selections(self.design))
 
     @property
     def missing_values(self) -> tuple[Placeholder, ...]:

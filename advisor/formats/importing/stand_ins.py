@@ -26,6 +26,7 @@ from advisor.formats.importing.placeholders import (
 from advisor.formats.reader_context import slugify_name
 from advisor.formats.yaml.documents import Tree
 from advisor.model.sections.infrastructure import Placement
+from advisor.model.values.zone_names import list_zone_names
 
 
 class Kind(IntEnum):
@@ -104,7 +105,6 @@ _VPC_CIDR_KEYS: Final = re.compile(
 )
 _ZONE: Final = re.compile(r"([a-z]{2}(?:-gov)?-[a-z]+-\d)([a-z]?)")
 _SUBNET_CIDR: Final = re.compile(r"(\d+\.\d+)\.\d+\.\d+/(?:1[7-9]|2\d)")
-_ZONE_LETTERS: Final = "abcdef"
 
 
 @dataclass(slots=True)
@@ -289,7 +289,7 @@ class _StandInChooser:
         taken = {zone.text for zone in self._zones if zone.keys == scalar.keys}
         taken |= {known.values[0] for known in earlier if known.kind is Kind.LOCATION}
         used = [zone.text for zone in self._zones]
-        zones = dict.fromkeys((*used, *(self._region + letter for letter in _ZONE_LETTERS)))
+        zones = dict.fromkeys((*used, *list_zone_names(self._region)))
         return tuple(sorted(zones, key=lambda zone: zone in taken))
 
     def _choose_identifiers(self, scalar: Scalar, number: int) -> tuple[str, ...]:

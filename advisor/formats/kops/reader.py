@@ -12,6 +12,7 @@ from advisor.formats.import_result import LocatedDocumentError, Place
 from advisor.formats.reader_context import DesignRecorder, DocumentView, ImportContext
 from advisor.formats.yaml.documents import Tree
 from advisor.model.sections.infrastructure import Placement
+from advisor.model.values.zone_names import list_zone_names
 from advisor.model.vocabulary import ApiDns
 
 if TYPE_CHECKING:
@@ -27,7 +28,6 @@ _ROLES: Final = {
     "bastion": "Bastion", "APIServer": "APIServer", "apiserver": "APIServer",
 }  # fmt: skip
 _UNNAMED: Final = "imported"
-_LETTERS: Final = "abc"
 _ZONE_LIKE_NAME: Final = re.compile(r"[a-z]{2}(-[a-z]+)+-\d[a-z]")
 _ZONE: Final = re.compile(r"[a-z]{2,4}(-[a-z]+)+-\d[a-z]")
 
@@ -185,7 +185,7 @@ def _parse_subnets(cluster: DocumentView) -> tuple[KopsManifestSubnet, ...]:
     if not found and not without:
         without.append((cluster.get("spec", "subnets"), "subnet", "Public"))
     region = found[0].zone[:-1] if found else str(Placement().region)
-    zones = [region + letter for letter in _LETTERS]
+    zones = list_zone_names(region, 3)
     seen: dict[str, int] = {}
     for view, name, kind in without:
         turn = seen[kind] = seen.get(kind, -1) + 1

@@ -13,6 +13,7 @@ from advisor.formats.kubeadm.registration import infer_node_zone
 from advisor.formats.kubeadm.settings import KubeadmImportContext, get_component_flag, get_flag_text
 from advisor.formats.reader_context import DocumentView, SourcedValue
 from advisor.model.sections.infrastructure import Placement
+from advisor.model.values.zone_names import list_zone_names
 from advisor.model.vocabulary import ApiLoadBalancer, Scheme
 
 _REGION: Final = r"([a-z]{2,4}(?:-[a-z]+)+-\d)"
@@ -27,7 +28,6 @@ _US_EAST_1: Final = "us-east-1"
 """The one Region whose instance DNS names omit the Region."""
 _BUCKET: Final = re.compile(rf"s3[.-]{_REGION}\.amazonaws\.com")
 _MEMBER: Final = re.compile(r"(?:^|,)etcd-([a-z]{2,4}(?:-[a-z]+)+-\d[a-z])(?:-\d+)?=")
-_LETTERS: Final = "abc"
 _PROVIDERS: Final = ("aws", "external")
 _PROVIDER: Final = "cloud-provider"
 
@@ -64,8 +64,9 @@ def read_region_and_zones(
         reason = "based on the AZs in node names, labels or provider IDs"
         case.record.infer("placement.zones", here, zones[0].place, reason)
     else:
-        reason = "the kubeadm files name no AZs; assuming three"
-        case.record.assume("placement.zones", [f"{name}{each}" for each in _LETTERS], reason)
+        assumed = list_zone_names(name, 3)
+        reason = f"the kubeadm files name no AZs; assuming {len(assumed)}"
+        case.record.assume("placement.zones", assumed, reason)
     provider = next(filter(None, [*list_cloud_provider_flags(found)]), found.cluster.get(_PROVIDER))
     return CloudProviderEvidence(
         region is not None or get_flag_text(provider) == _PROVIDERS[0], provider

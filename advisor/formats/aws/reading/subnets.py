@@ -27,6 +27,7 @@ from advisor.formats.reader_context import (
     matches_default_subnet_layout,
     parse_cidr,
 )
+from advisor.model.values.zone_names import list_zone_names
 from advisor.model.vocabulary import SubnetRole
 
 INTERNAL: Final = "kubernetes.io/role/internal-elb"
@@ -228,8 +229,8 @@ def _record_availability_zones(
                 subnet.place, subnet.zone, f"this AZ is outside {region}"
             )
     if not zones:
-        zones = [f"{region}{letter}" for letter in "abc"[:_ASSUMED_AZ_COUNT]]
-        reason = "no subnet specifies an AZ; assuming three AZs"
+        zones = list_zone_names(region, _ASSUMED_AZ_COUNT)
+        reason = f"no subnet specifies an AZ; assuming {len(zones)} AZs"
         context.record.assume(path, zones, reason)
         return tuple(zones)
     place = used[0].place

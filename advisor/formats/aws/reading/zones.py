@@ -20,6 +20,7 @@ from advisor.formats.aws.resources import AwsResources
 from advisor.formats.aws.values import AzIndex, ResourceReference, UnknownValue
 from advisor.formats.import_result import Place
 from advisor.model.sections.infrastructure import Placement
+from advisor.model.values.zone_names import list_zone_names
 
 _ZONE: Final = re.compile(r"([a-z]{2,4}(?:-[a-z]+)+-[0-9])([a-z])")
 _LETTER: Final = re.compile(r"\$\{AWS::Region\}-?([a-z])")
@@ -32,7 +33,6 @@ _OWN_REGION_PARAMETER: Final = re.compile(
 )
 """Unlike ``BackupRegion`` or ``EcrRegion``, these names mean the Region of the stack."""
 _REGION: Final = re.compile(r"[a-z]{2,4}(?:-[a-z]+)+-[0-9]")
-_LETTERS: Final = "abcdef"
 
 
 @dataclass(slots=True)
@@ -63,7 +63,7 @@ class AzNameResolver:
         if key not in self._given:
             start = key if isinstance(key, int) else 0
             taken = {*self._given.values(), *self._stated}
-            names = [f"{self.region}{letter}" for letter in _LETTERS]
+            names = list_zone_names(self.region)
             order = [*names[start:], *names[:start]]
             free = [name for name in order if name not in taken]
             self._given[key] = (free or order)[0]

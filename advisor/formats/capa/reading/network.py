@@ -17,9 +17,9 @@ from advisor.formats.reader_context import (
     parse_cidr,
 )
 from advisor.model.sections.infrastructure import Placement
+from advisor.model.values.zone_names import list_zone_names
 from advisor.model.vocabulary import IpFamily, NatMode, SubnetRole
 
-_LETTERS: Final = "abcdef"
 _REGION: Final = re.compile(r"[a-z]{2,4}(?:-[a-z]+)+-\d")
 _VPC_ID: Final = re.compile(r"vpc-[0-9a-f]+")
 _SUBNET_ID: Final = re.compile(r"subnet-[0-9a-f]+")
@@ -82,7 +82,7 @@ def _record_default_zones(case: CapaImportContext, region: str) -> list[str]:
     """Record the AZs that CAPA selects when no subnets are listed."""
     limit = case.network.get("vpc", "availabilityZoneUsageLimit")
     count = limit.whole() or case.fact("default_zones")
-    zones = [region + letter for letter in _LETTERS[:count]]
+    zones = list_zone_names(region, count)
     place = case.network.place
     if case.blanks.get(case.places.get("region").place) or not case.places.get("region").word():
         case.record.assume(
@@ -99,7 +99,7 @@ def _record_default_zones(case: CapaImportContext, region: str) -> list[str]:
 
 
 def _parse_subnets(case: CapaImportContext, region: str) -> Iterator[_ManifestSubnet]:
-    letters = cycle(_LETTERS[: case.fact("default_zones")])
+    assumed = cycle(list_zone_names(region, case.fact("default_zones")))
     open_zones: dict[str, str] = {}  # subnets with the same variable are in the same zone
     for each in case.network.get("subnets").items():
         stated = each.get("availabilityZone").word()
@@ -108,7 +108,7 @@ def _parse_subnets(case: CapaImportContext, region: str) -> Iterator[_ManifestSu
         blank = case.blanks.get(each.get("availabilityZone").place)
         key = blank or str(each.place)
         if stated is None and key not in open_zones:
-            open_zones[key] = region + next(letters)
+            open_zones[key] = next(assumed)
         why = "" if stated else blank or "the manifests do not give the AZs of the subnets"
         yield _ManifestSubnet(
             each,

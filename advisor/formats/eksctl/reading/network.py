@@ -16,6 +16,7 @@ from advisor.formats.reader_context import (
     find_enclosing_vpc_cidr,
     parse_cidr,
 )
+from advisor.model.values.zone_names import list_zone_names
 from advisor.model.vocabulary import IpFamily, NatMode, SubnetRole
 from advisor.plan.network.eksctl_network import (
     REQUIRED_ENDPOINTS,
@@ -36,8 +37,8 @@ _SUBNET_ID: Final = re.compile(r"subnet-[0-9a-f]+")
 _OUTPOST: Final = re.compile(r"arn:aws[a-z-]*:outposts:\S+$")
 _REGION: Final = re.compile(r"[a-z]{2,4}(?:-[a-z]+)+-[0-9]")
 _ALL_ADDRESSES: Final = ["0.0.0.0/0"]
-_ASSUMED_ZONE_LETTERS: Final = "abc"
-_ASSUMED_ZONE_LETTERS_BY_REGION: Final = {"us-east-1": "ab"}
+_ZONE_COUNT: Final = 3
+_ZONE_COUNT_BY_REGION: Final = {"us-east-1": 2}
 """Regions in which eksctl picks two AZs instead of three (az.go)."""
 
 
@@ -111,10 +112,10 @@ def _list_subnets_by_visibility(
     region = case.config.get("metadata", "region").word() or ""
     views = [(key, listed.get(key)) for key in listed.non_null_keys()]
     named = [(key, view, view.get("az").word() or key) for key, view in views if view.mapping()]
-    letters = cycle(_ASSUMED_ZONE_LETTERS)
+    assumed = cycle(list_zone_names(region, _ZONE_COUNT))
     for key, view, zone in named:
         stated = zone[:-1] == region
-        where = zone if stated else region + next(letters)
+        where = zone if stated else next(assumed)
         yield EksctlExistingSubnet(key, where, side == "private", view, stated)
 
 
@@ -129,9 +130,8 @@ def _read_availability_zones(case: EksctlImportContext) -> None:
         place = case.config.get("vpc", "subnets").place
         case.record.infer(path, stated, place, "from the AZs of the subnets")
     elif _REGION.fullmatch(region):
-        letters = _ASSUMED_ZONE_LETTERS_BY_REGION.get(region, _ASSUMED_ZONE_LETTERS)
-        reason = f"eksctl picks {len(letters)} AZs at random; these are assumed"
-        zones = [region + letter for letter in letters]
+        zones = list_zone_names(region, _ZONE_COUNT_BY_REGION.get(region, _ZONE_COUNT))
+        reason = f"eksctl picks {len(zones)} AZs at random; these are assumed"
         case.record.default(path, zones, reason, listed.place)
         case.record.assume_zone_names(zones)
 
@@ -289,7 +289,7 @@ def _read_nat(case: EksctlImportContext) -> None:
             and not _has_private_workloads(case)
             and _has_only_public_groups(case)
         ):
-            zones = case.record.tree.get("placement", {}).get("zones", _ASSUMED_ZONE_LETTERS)
+            zones = case.record.tree.get("placement", {}).get("zones", range(_ZONE_COUNT))
             count = len(zones) if mode == NatMode.PER_ZONE.value else 1
             reason = "eksctl creates NAT gateways even when all node groups are public"
             case.record.infer("network.nat.imported_gateways", count, view.place, reason)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from string import ascii_lowercase
 from typing import Final
 
 from advisor.catalog import bundled
@@ -12,6 +11,7 @@ from advisor.formats.terraform.hcl.type_system import STRING, collection_of
 from advisor.formats.terraform.hcl.values import HclValue, unknown_from
 from advisor.formats.terraform.policy_documents import evaluate_policy_document
 from advisor.model.sections.infrastructure import Placement
+from advisor.model.values.zone_names import list_zone_names
 
 _USUAL_ZONE_COUNT: Final = 3
 _NEUTRAL_FILTERS: Final = {
@@ -96,7 +96,7 @@ def _assume_zones(region: str, block: HclValue) -> dict[str, HclValue]:
     if not all(map(_is_neutral, filters)):
         return {}
     zone_ids = [each for each in bundled().book(region).zone_ids if each not in excluded_ids]
-    names = (region + letter for letter in ascii_lowercase[: len(zone_ids) or _USUAL_ZONE_COUNT])
+    names = list_zone_names(region, len(zone_ids) or _USUAL_ZONE_COUNT)
     lists = {"names": [name for name in names if name not in excluded_names]}
     if zone_ids and not excluded_names:
         lists["zone_ids"] = zone_ids

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from advisor.actions.export.design import (
     ExportResult,
+    convert_imported_design,
     export_and_check_design,
     export_imported_design,
 )
@@ -58,6 +59,9 @@ async def build_export_preview(work: OpenDesign, target: str) -> ExportPreview:
     if design.origin.tool == target:
         text = work.original.imported_text()
         export = partial(export_imported_design, target, design, text, catalog, generate)
+    elif design.origin.tool is not None:
+        text = work.original.imported_text()
+        export = partial(convert_imported_design, design, text, catalog, generate)
     try:
         ready = await run_in_thread(export)
     except AdvisorError as problem:
@@ -72,7 +76,7 @@ async def build_export_preview(work: OpenDesign, target: str) -> ExportPreview:
         "Writing deploys nothing. The README has the commands to run.",
         ready,
         preview_file(files[0]),
-        _collect_notes(ready, ready.risks),
+        _collect_notes(ready, (*ready.risks, *ready.export.selection_notes)),
         files=files,
     )
 

@@ -89,7 +89,7 @@ class Reviewer(Widget):
 
     def _build_review(self) -> Review:
         work = self._work
-        addons = build_addon_checklist(work.design, self._opening.catalog)
+        addons = build_addon_checklist(work.design, self._opening.catalog, work.export_target)
         return Review(work.evaluation, work.export_target, addons)
 
     @in_background(exclusive=True, group="files")

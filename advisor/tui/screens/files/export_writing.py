@@ -19,6 +19,7 @@ from advisor.actions.export.file import (
     OccupiedDestinationError,
     write_export_file,
 )
+from advisor.actions.export.joined_templates import reject_joined_templates
 from advisor.actions.export.plan import (
     ExportPlan,
     FileExport,
@@ -116,6 +117,7 @@ def _get_suffix(export: Export) -> str:
 
 async def send_export(app: App[Any], ready: ExportResult, work: OpenDesign) -> WriteOutcome | None:
     """Send the export to the browser. Return None if the user cancels."""
+    reject_joined_templates(ready.export.target, ready.text)
     if not await _plan_with_consent(app, work.original.build_export_request(), ready, None):
         return None
     export = ready.export

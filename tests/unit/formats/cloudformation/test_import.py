@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from advisor import presets
-from advisor.actions.editing.rewrite import export_as_edit_of_original
+from advisor.actions.editing.rewrite import OriginalFile
 from advisor.catalog import bundled
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation, evaluate
@@ -219,8 +219,7 @@ def test_json_with_tabs_is_a_template_too() -> None:
 def back(text: str, changes: dict[str, Any]) -> str:
     """``text`` after ``changes`` of the design that is read from it."""
     design = paths.replace(imported(text).design, changes)
-    ready = exporters.export("cloudformation", design, CATALOG)
-    return export_as_edit_of_original(ready, design, text, CATALOG).text
+    return OriginalFile(text, "cloudformation", CATALOG).build_merged_export(design).text
 
 
 def difference(before: str, after: str) -> list[str]:

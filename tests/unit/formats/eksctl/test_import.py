@@ -14,7 +14,7 @@ from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st
 
 from advisor import presets
-from advisor.actions.editing.rewrite import export_as_edit_of_original
+from advisor.actions.editing.rewrite import OriginalFile
 from advisor.actions.export.design import export_and_check_design
 from advisor.catalog import bundled
 from advisor.errors import AdvisorError, ExportError
@@ -350,8 +350,7 @@ def test_any_export_comes_back(design: Design) -> None:
 def test_a_file_that_is_not_changed_stays_as_it_is(name: str) -> None:
     content = shape(name)
     design = _read(content).design
-    export = exporters.export("eksctl", design, CATALOG)
-    assert export_as_edit_of_original(export, design, content, CATALOG).text == content
+    assert OriginalFile(content, "eksctl", CATALOG).build_merged_export(design).text == content
 
 
 CHANGES: dict[str, Any] = {
@@ -370,9 +369,7 @@ def test_changes_come_through_and_nothing_else(name: str) -> None:
     content = shape(name)
     before = _read(content).design
     after = paths.replace(before, CHANGES)
-    result = export_as_edit_of_original(
-        exporters.export("eksctl", after, CATALOG), after, content, CATALOG
-    ).text
+    result = OriginalFile(content, "eksctl", CATALOG).build_merged_export(after).text
     assert _config(_read(result).design) == _config(after)
     lines = content.splitlines()
     kept = [line for line in lines if line.lstrip().startswith("#")]
@@ -396,9 +393,7 @@ def test_a_group_grows_in_place(name: str, pool: str) -> None:
     after = paths.replace(
         before, {f"{where}.max": 20, f"{where}.instance_types": ["c6i.large", "c5.large"]}
     )
-    result = export_as_edit_of_original(
-        exporters.export("eksctl", after, CATALOG), after, content, CATALOG
-    ).text
+    result = OriginalFile(content, "eksctl", CATALOG).build_merged_export(after).text
     assert _config(_read(result).design) == _config(after)
     assert not any(each.finding.refused_by for each in _read(result).findings)
 
@@ -408,11 +403,7 @@ def test_a_group_that_is_dealt_out_over_the_zones_keeps_what_people_wrote() -> N
     text = shape("self-managed")
     imported = _read(text)
     design = paths.replace(imported.design, {"nodes.pools[mixed].group_per_zone": True})
-    found = yaml.safe_load(
-        export_as_edit_of_original(
-            exporters.export("eksctl", design, CATALOG), design, text, CATALOG
-        ).text
-    )
+    found = yaml.safe_load(OriginalFile(text, "eksctl", CATALOG).build_merged_export(design).text)
     before = yaml.safe_load(text)["nodeGroups"][0]
     groups = {each["name"]: each for each in found["nodeGroups"]}
     assert "mixed" not in groups
@@ -428,9 +419,7 @@ def test_accounts_that_people_added_stay() -> None:
     content = shape("managed")
     before = _read(content).design
     after = paths.replace(before, {"load_balancing.controller": "in-tree"})
-    result = export_as_edit_of_original(
-        exporters.export("eksctl", after, CATALOG), after, content, CATALOG
-    ).text
+    result = OriginalFile(content, "eksctl", CATALOG).build_merged_export(after).text
     accounts = yaml.safe_load(result)["iam"]["serviceAccounts"]
     assert [each["metadata"]["name"] for each in accounts] == ["reports"]
 
@@ -440,9 +429,7 @@ def test_a_group_keeps_a_name_no_design_can_hold() -> None:
     content = shape("managed").replace("name: workers-a", "name: Workers_A")
     before = _read(content).design
     after = paths.replace(before, {"nodes.pools[workers-a].max": 9})
-    result = export_as_edit_of_original(
-        exporters.export("eksctl", after, CATALOG), after, content, CATALOG
-    ).text
+    result = OriginalFile(content, "eksctl", CATALOG).build_merged_export(after).text
     assert result == content.replace("maxSize: 4", "maxSize: 9", 1)
 
 
@@ -454,9 +441,7 @@ def test_all_logs_stay_one_word() -> None:
     before = _read(content).design
     assert len(before.control_plane.logs) > 1
     after = paths.replace(before, {"nodes.pools[workers-a].max": 9})
-    result = export_as_edit_of_original(
-        exporters.export("eksctl", after, CATALOG), after, content, CATALOG
-    ).text
+    result = OriginalFile(content, "eksctl", CATALOG).build_merged_export(after).text
     assert result == content.replace("maxSize: 4", "maxSize: 9", 1)
 
 
@@ -498,9 +483,7 @@ def _errors(config: dict[str, Any]) -> set[str]:
 def test_a_group_moves_inside_beside_others() -> None:
     content = yaml.safe_dump(_people_run(nodeGroups=[_GROUP, _INSIDE]), sort_keys=False)
     after = paths.replace(_read(content).design, {"nodes.pools[edge].public_ip": False})
-    result = export_as_edit_of_original(
-        exporters.export("eksctl", after, CATALOG), after, content, CATALOG
-    ).text
+    result = OriginalFile(content, "eksctl", CATALOG).build_merged_export(after).text
     moved = _GROUP | {"privateNetworking": True}
     assert yaml.safe_load(result) == _people_run(nodeGroups=[moved, _INSIDE])
 

@@ -9,7 +9,7 @@ from typing import Any, Final
 import pytest
 import yaml
 
-from advisor.actions.editing.rewrite import export_as_edit_of_original
+from advisor.actions.editing.rewrite import OriginalFile
 from advisor.catalog.snapshot import bundled
 from advisor.errors import DocumentError, ExportError
 from advisor.formats.detection import split_manifests
@@ -529,9 +529,7 @@ def test_prefix_lists_are_kept_beside_the_ranges_of_a_design() -> None:
     assert not [each for each in found.findings if each.finding.rule == "FILE-001"]
     path = "control_plane.endpoint.public_cidrs"
     narrower = paths.replace(found.design, {path: ["203.0.113.0/24"]})
-    written = export_as_edit_of_original(
-        export("kops", narrower, CATALOG), narrower, text, CATALOG
-    ).text
+    written = OriginalFile(text, "kops", CATALOG).build_merged_export(narrower).text
     expected = text.replace("[198.51.100.0/24, pl-0a1b]", "[pl-0a1b, 203.0.113.0/24]")
     assert written == expected
 
@@ -566,9 +564,7 @@ def test_a_cluster_without_its_groups_is_evaluated_and_edited_alone() -> None:
     assert found.design.control_plane.count == 1
     assert [pool.min for pool in found.design.nodes.pools] == [2]
     newer = paths.replace(found.design, {"kubernetes.version": "1.36.5"})
-    written = export_as_edit_of_original(
-        export("kops", newer, CATALOG), newer, CLUSTER, CATALOG
-    ).text
+    written = OriginalFile(CLUSTER, "kops", CATALOG).build_merged_export(newer).text
     assert written == CLUSTER.replace("1.36.4", "1.36.5")
 
 
@@ -737,7 +733,7 @@ def test_a_price_becomes_a_whole_policy_when_the_purchase_changes() -> None:
     text = manifest(nodes={"maxPrice": "0.10"}).decode()
     before = import_file(text.encode(), "cluster.yaml", catalog=CATALOG).design
     after = paths.replace(before, {"nodes.pools[nodes].on_demand_base": 2})
-    result = export_as_edit_of_original(export("kops", after, CATALOG), after, text, CATALOG).text
+    result = OriginalFile(text, "kops", CATALOG).build_merged_export(after).text
     again = import_file(result.encode(), "cluster.yaml", catalog=CATALOG).design
     (pool,) = again.nodes.pools
     assert (pool.spot_percent, pool.on_demand_base) == (100, 2)

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from advisor.actions.editing.rewrite import export_as_edit_of_original
+from advisor.actions.editing.rewrite import OriginalFile
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
 from advisor.formats.coverage import State
@@ -75,10 +75,7 @@ def test_what_kops_expresses_comes_back(design: Design) -> None:
 def test_an_export_of_an_import_is_the_file(design: Design) -> None:
     text = export("kops", design, CATALOG).text
     found = imported(text)
-    assert (
-        export_as_edit_of_original(export("kops", found, CATALOG), found, text, CATALOG).text
-        == text
-    )
+    assert OriginalFile(text, "kops", CATALOG).build_merged_export(found).text == text
 
 
 _CHANGES = st.fixed_dictionaries(
@@ -108,7 +105,7 @@ def test_a_change_of_the_design_is_the_change_of_the_file(
     changed = paths.replace(imported(text), changes)
     try:
         exported = export("kops", changed, CATALOG)
-        found = export_as_edit_of_original(exported, changed, text, CATALOG).text
+        found = OriginalFile(text, "kops", CATALOG).build_merged_export(changed).text
     except (ExportError, NotMergedError):
         return
     again = imported(found)
@@ -126,8 +123,7 @@ def test_presets(preset: str) -> None:
     found = import_file(text.encode(), "cluster.yaml", catalog=CATALOG)
     if not preset.startswith("20"):  # those are history, of a Kubernetes kops has forgotten
         assert not [each for each in found.findings if each.finding.refused_by]
-    exported = export("kops", found.design, CATALOG)
-    assert export_as_edit_of_original(exported, found.design, text, CATALOG).text == text
+    assert OriginalFile(text, "kops", CATALOG).build_merged_export(found.design).text == text
     assert all(each.mark for each in found.readings if each.how is ValueOrigin.READ)
 
 
@@ -176,7 +172,7 @@ def test_what_no_export_repeats_can_be_changed(
     """kops refuses these, so that no export says them; and the cluster keeps its name."""
     before = imported(OLD)
     after = paths.replace(before, changes)
-    found = export_as_edit_of_original(export("kops", after, CATALOG), after, OLD, CATALOG).text
+    found = OriginalFile(OLD, "kops", CATALOG).build_merged_export(after).text
     assert not gone or gone not in found
     assert came in found
     assert "metadata: {name: old.k8s.local}" in found
@@ -191,6 +187,6 @@ def test_a_change_of_the_spot_share_leaves_the_other_group_alone(name: str, edit
     second = OLD[OLD.rindex("---") :].replace("name: nodes", f"name: {name}").replace("03", "07")
     text, group = OLD + second, "nodes" if edited == "first" else name
     after = paths.replace(imported(text), {f"nodes.pools[{group}].spot_percent": 50})
-    found = export_as_edit_of_original(export("kops", after, CATALOG), after, text, CATALOG).text
+    found = OriginalFile(text, "kops", CATALOG).build_merged_export(after).text
     assert second in found if edited == "first" else found.startswith(OLD)
     assert imported(found).nodes.pools == after.nodes.pools

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from advisor import presets
-from advisor.actions.editing.rewrite import OriginalFile, export_as_edit_of_original
+from advisor.actions.editing.rewrite import OriginalFile
 from advisor.catalog import bundled
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.importer import import_file
@@ -95,7 +95,7 @@ def test_what_moves_machines_is_refused(edits: dict[str, Any]) -> None:
 def test_a_folder_gets_a_file_for_each_kind_of_machine() -> None:
     design = import_file(OLD.encode(), "x", catalog=CATALOG).design
     changed = paths.replace(design, {"security.audit_log": True})
-    found = export_as_edit_of_original(export("kubeadm", changed, CATALOG), changed, OLD, CATALOG)
+    found = OriginalFile(OLD, "kubeadm", CATALOG).build_merged_export(changed)
     files = {each.name: each.text for each in list_files_with_readme(found)}
     assert sorted(files) == [
         ".gitattributes",
@@ -122,7 +122,7 @@ def test_an_export_goes_back_into_its_files_byte_for_byte() -> None:
     }
     stream = "---\n".join(files[name] for name in sorted(files) if name.endswith(".yaml"))
     design = import_file(stream.encode(), "x", catalog=CATALOG).design
-    again = export_as_edit_of_original(export("kubeadm", design, CATALOG), design, stream, CATALOG)
+    again = OriginalFile(stream, "kubeadm", CATALOG).build_merged_export(design)
     for each in again.apart:
         assert each.text == files[each.name]
 

@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 from advisor.formats.aws.writing.features import allows_hybrid_nodes
 from advisor.formats.exporting.private_api import is_api_private, list_private_api_cidrs
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.model.queries.api_clients import get_api_client_field, list_api_client_cidrs
 from advisor.model.queries.vpc_cidrs import list_stated_vpc_cidrs
 from advisor.model.vocabulary import PrivatePath
@@ -109,4 +110,6 @@ def _name_networks(design: Design) -> str:
 
 
 def _name_connection(design: Design) -> str:
+    if is_stand_in(design, "control_plane.private_path"):
+        return "VPN or bastion host"
     return _CONNECTIONS.get(design.control_plane.private_path, _CONNECTIONS[PrivatePath.BASTION])
