@@ -100,3 +100,15 @@ def _read_if_present(path: Path, access: DiskAccess) -> bytes | None:
         return access.read_bytes(path) if access.is_file(path) else None
     except (AdvisorError, ValueError):
         return None
+
+
+def list_dropped_files(path: Path, access: DiskAccess) -> list[Path]:
+    """Return the cluster files and manifests that only earlier exports to a folder had."""
+    record = parse_folder_record(_read_if_present(path / RECORD, access) or b"")
+    match record and record.export:
+        case {"retired_files": str(names), "target": target}:
+            # Terraform reads every file of its root module, whoever wrote it.
+            suffixes = (".yaml",) if target == "terraform" else (".yaml", ".tf")
+            own = (name for name in names.splitlines() if not name.startswith("regions/"))
+            return [path / name for name in own if name.endswith(suffixes)]
+    return []

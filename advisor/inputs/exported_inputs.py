@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -11,14 +10,12 @@ from advisor.inputs.exported_folder import read_exported_folder
 from advisor.inputs.install_script import read_install_script
 from advisor.inputs.options import InputOptions
 from advisor.inputs.resolved import STDIN, ResolvedInput
-from advisor.model.text import printable
 
 
 def add_exported_folders(resolved: ResolvedInput, options: InputOptions) -> ResolvedInput:
     """Return ``resolved`` with the export that has generated its files, if one has.
 
-    The additional Regions of an export are part of its design, and what an export to another target
-    has left behind is not. Only ``--cluster`` selects either.
+    The additional Regions of an export are part of its design, so only ``--cluster`` selects one.
     """
     access = DiskAccess(options.root, options.extract)
     if not resolved.parts:
@@ -29,23 +26,7 @@ def add_exported_folders(resolved: ResolvedInput, options: InputOptions) -> Reso
     if not options.cluster_names:
         regions = {part.exported.path / "regions" for part in parts if part.exported}
         parts = [part for part in parts if Path(part.files[0].name).parent.parent not in regions]
-        parts = _omit_leftovers(parts)
     return replace(resolved, parts=tuple(parts)) if len(parts) > 1 else parts[0]
-
-
-def _omit_leftovers(parts: Sequence[ResolvedInput]) -> list[ResolvedInput]:
-    folders = [part.exported for part in parts if part.exported]
-    retired = {folder.path / name for folder in folders for name in folder.retired_files}
-    leftovers = [p for p in parts if not p.exported and Path(p.files[0].name) in retired]
-    if not leftovers:
-        return list(parts)
-    names = printable(", ".join(part.files[0].name for part in leftovers), 600)
-    warning = (
-        f"Not read, because the last export replaced it: {names}. Delete it once its cluster is "
-        f"gone, or select it with --cluster."
-    )
-    current = (part for part in parts if part not in leftovers)
-    return [replace(part, warnings=(*part.warnings, warning)) for part in current]
 
 
 def _add_exported_folder(resolved: ResolvedInput, access: DiskAccess) -> ResolvedInput:

@@ -8,7 +8,7 @@ values that Terraform loads by itself. ``--cluster`` can name any deployment in 
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -25,7 +25,7 @@ from advisor.inputs.repository import Repository, search_repository
 from advisor.inputs.resolved import InputKind, ResolvedInput
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.shell import quote_shell_word
-from advisor.model.text import detect_bom_encoding
+from advisor.model.text import detect_bom_encoding, printable
 from advisor.store.designs import SavedDesignFile
 from advisor.store.files import compute_digest
 
@@ -50,7 +50,16 @@ def read_folder(
     resolved = folder.select_one(for_writing=for_writing) if one_cluster else folder.select_all()
     manifests = read_repository_manifests(repository, access)
     parts = tuple(replace(part, manifests=manifests) for part in resolved.parts)
-    return replace(resolved, manifests=manifests, parts=parts)
+    warnings = (*resolved.warnings, *_describe_dropped_files(repository))
+    return replace(resolved, manifests=manifests, parts=parts, warnings=warnings)
+
+
+def _describe_dropped_files(repository: Repository) -> Iterator[str]:
+    if names := ", ".join(map(str, repository.dropped_files)):
+        yield (
+            f"Not read, because the last export replaced it: {printable(names, 600)}. Delete it "
+            "once its cluster is gone, or select it with --cluster."
+        )
 
 
 @dataclass(frozen=True)

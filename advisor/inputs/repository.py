@@ -22,12 +22,14 @@ from advisor.formats.unsupported_tools import find_unsupported_projects
 from advisor.inputs.access import DiskAccess
 from advisor.inputs.cluster_files import find_cluster_files
 from advisor.inputs.discovery import MANIFEST_SUFFIXES
+from advisor.inputs.exported_folder import list_dropped_files
 from advisor.inputs.git.submodules import find_empty_submodules
 from advisor.inputs.options import InputOptions
 from advisor.inputs.walk import walk_folder
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.shell import quote_shell_word
 from advisor.store.boundary import is_inside
+from advisor.store.output_folder import RECORD
 from advisor.text import format_remainder
 
 DeploymentSource = Callable[[SearchScope], Iterable[Deployment | Gap]]
@@ -46,6 +48,8 @@ class Repository:
     """What may define a cluster but was not read."""
     fragments: tuple[Deployment, ...] = ()
     """The searched folder's own files of the tools that define no cluster in it."""
+    dropped_files: tuple[Path, ...] = ()
+    """What earlier exports have left behind. The search skips it, unless a cluster is named."""
 
     @cached_property
     def common_path(self) -> str:
@@ -60,15 +64,35 @@ def search_repository(folder: Path, access: DiskAccess, options: InputOptions) -
     """Search ``folder``. A project that cannot be read becomes a gap and hides no other."""
     report = options.progress or (lambda _: None)
     tree = walk_folder(folder, access, progress=report)
-    repository = _search_tree(_create_scope(tree, access, options))
+    dropped = () if options.cluster_names else tuple(_find_dropped_files(tree, access))
+    repository = _search_tree(_create_scope(_omit_files(tree, dropped), access, options))
     # Links out of the repository are followed only as the files of the folder that the user named.
     is_project = all(deployment.folder == tree.top for deployment in repository.deployments)
     if is_project and (links := _list_skipped_links(tree, access)):
         names = tuple(sorted((*tree.top_files, *(link.name for link in links))))
         tree = replace(tree, folders={**tree.folders, tree.top: names})
-        repository = _search_tree(_create_scope(tree, access, options, links))
+        repository = _search_tree(_create_scope(_omit_files(tree, dropped), access, options, links))
     report("")
-    return repository
+    return replace(repository, dropped_files=dropped)
+
+
+def _find_dropped_files(tree: FolderTree, access: DiskAccess) -> Iterator[Path]:
+    """Yield the files of exported folders that their last export no longer has."""
+    for folder in tree.list_folders_with(RECORD):
+        for path in list_dropped_files(folder, access):
+            if path.name in tree.folders.get(path.parent, ()):
+                yield path
+
+
+def _omit_files(tree: FolderTree, paths: Sequence[Path]) -> FolderTree:
+    """Return ``tree`` without ``paths``. A Terraform file takes its whole root module with it."""
+    folders = dict(tree.folders)
+    for path in paths:
+        names = [name for name in folders[path.parent] if name != path.name]
+        if path.suffix in SUFFIXES:
+            names = [name for name in names if not name.endswith(SUFFIXES)]
+        folders[path.parent] = tuple(names)
+    return replace(tree, folders=folders)
 
 
 def _list_skipped_links(tree: FolderTree, access: DiskAccess) -> list[Path]:

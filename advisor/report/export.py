@@ -17,6 +17,7 @@ from advisor.formats.exporting.folder import (
     summarize_files,
 )
 from advisor.formats.writing import Export, ExportFile
+from advisor.model.git_ignore import GIT_IGNORE
 from advisor.model.text import printable
 from advisor.report.layout.lists import format_list
 from advisor.report.layout.screen import Cell, Screen, Style, join_blocks
@@ -111,6 +112,11 @@ def describe_existing_files(folder: Path, written: WrittenFolder) -> Iterator[st
     """Say what happened to the files that were already in an output folder."""
     if written.kept:
         yield f"Kept your {_join_names(written.kept)}."
+    if GIT_IGNORE in written.kept:
+        yield (
+            f"{GIT_IGNORE} is a link or read-only, so Git may not ignore credentials. Make it a "
+            "writable file, and repeat the command."
+        )
     if written.backends:
         yield f"Moved your Terraform backend to {_join_names(written.backends)}."
     if written.copied:
@@ -125,10 +131,7 @@ def describe_existing_files(folder: Path, written: WrittenFolder) -> Iterator[st
         yield f"In the folder, but not part of this output: {_join_names(written.leftovers)}."
     if edited := written.edited_leftovers:
         place = "there" if edited == written.leftovers else f"in {_join_names(edited)}"
-        yield (
-            f"The new files lack any edits that you made {place}. Repeat those that you need. "
-            "Then delete the old files, because other commands may still read them."
-        )
+        yield f"The new files lack any edits that you made {place}. Repeat those that you need."
 
 
 def _join_names(names: Sequence[str]) -> str:

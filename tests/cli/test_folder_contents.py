@@ -79,6 +79,8 @@ def test_an_upgrade_exposes_no_ignored_variables(run, ignored, is_repository, is
     if is_repository:
         stage_all(".")
     run("upgrade", "tf", "--to", "1.36", "-o", "steps/")
+    Path("steps/.gitignore").unlink()  # as an earlier release left it
+    run("upgrade", "tf", "--to", "1.35", "-o", "steps/")
     assert "hunter2" in Path("steps/02-1.36.tfvars").read_text()
     staged = [Path(name).read_text() for name in stage_all(".") if name.startswith("steps/")]
     assert any("hunter2" in text for text in staged) is is_staged
@@ -129,6 +131,17 @@ def test_a_dropped_file_with_edits_stays(run):
     edited.write_text(edited.read_text() + "ours: true\n")
     rename(run)
     assert run("export", "eksctl", "infra", "-o", "infra/").code == 2
-    assert "delete the old files" in export(run, "eksctl", "infra", "--overwrite")
+    assert "The new files lack any edits" in export(run, "eksctl", "infra", "--overwrite")
     export(run, "eksctl", "infra")
     assert edited.read_text().endswith("ours: true\n")
+    cost = run("cost", "infra")
+    assert "2 clusters" not in cost.out
+    assert "Not read" in cost.err
+    assert "eks-standard" in run("cost", "infra", "--cluster", "eks-standard").out
+
+
+def test_the_root_module_of_an_earlier_target_stays_unread(run):
+    export(run, "terraform", "eks-standard")
+    assert "Moved" not in export(run, "eksctl", "infra")
+    assert "2 clusters" not in run("cost", "infra").out
+    assert "the last export replaced it" in run("check", "infra").err

@@ -19,13 +19,20 @@ def list_obsolete_files(earlier: Collection[str], current: Collection[str]) -> l
         name
         for name in dropped
         if not _is_in_removed_standby(name, current)
-        and _find_root_modules([name]).isdisjoint(dropped_modules)
+        and not any(_is_part_of_module(name, module) for module in dropped_modules)
     ]
 
 
 def _find_root_modules(names: Collection[str]) -> set[PurePosixPath]:
     """Return the folders of the Terraform files among ``names``."""
     return {PurePosixPath(name).parent for name in names if name.endswith(".tf")}
+
+
+def _is_part_of_module(name: str, module: PurePosixPath) -> bool:
+    """Return whether a file is Terraform code of ``module``, or an IAM policy that it reads."""
+    path = PurePosixPath(name)
+    is_code = path.parent == module and ".tf" in path.suffixes  # the teardown needs a .tf.off
+    return is_code or path.parent == module / "policies"
 
 
 def _is_in_removed_standby(name: str, current: Collection[str]) -> bool:

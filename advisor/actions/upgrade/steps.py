@@ -28,6 +28,7 @@ from advisor.store.output_folder import (
     OutputKind,
     WrittenFolder,
     open_output_folder,
+    read_record,
     write_output_folder,
 )
 
@@ -138,14 +139,18 @@ def write_step_files(
         outputs.append(
             OutputFile(name, text.encode(errors="surrogateescape"), name.endswith(".sh"))
         )
-    outputs.append(_build_ignore_file(outputs))
+    outputs.append(_build_ignore_file(folder, outputs))
     with open_output_folder(folder):
         return write_output_folder(folder, outputs, _UPGRADE, overwrite=overwrite)
 
 
-def _build_ignore_file(outputs: Sequence[OutputFile]) -> OutputFile:
+def _build_ignore_file(folder: Path, outputs: Sequence[OutputFile]) -> OutputFile:
     """Return a ``.gitignore`` that also hides each copy of a file that is kept out of Git."""
     private = [file.name for file in outputs if file.copy_of and _is_private(file.copy_of)]
+    if record := read_record(folder, overwrite=True):  # the steps of an earlier plan stay
+        suffixes = {Path(name).suffix for name in private}
+        earlier = record.digests.get(_UPGRADE.name, {}).keys() - {file.name for file in outputs}
+        private += sorted(name for name in earlier if Path(name).suffix in suffixes)
     text = format_ignore_file((*DEPLOYMENT_PATTERNS, *map(build_file_pattern, private)))
     return OutputFile(GIT_IGNORE, text.encode(errors="surrogateescape"), is_user_owned=True)
 

@@ -159,6 +159,9 @@ class FakeAccessAccount(FakeAccessEntries):
         values = [{"ParameterKey": k, "ParameterValue": v} for k, v in self.parameters.items()]
         return {"Stacks": [{"StackStatus": "CREATE_COMPLETE", "Parameters": values}]}
 
+    def cloudformation_get_template_summary(self, command: AwsCommand, call: Call) -> Response:
+        return {"ResourceTypes": ["AWS::EKS::Cluster"]}
+
     def cloudformation_list_stack_resources(self, command: AwsCommand, call: Call) -> Response:
         kind = {"ResourceType": "AWS::EKS::AccessEntry"}
         return {"StackResourceSummaries": [kind | {"LogicalResourceId": n} for n in self._owned]}

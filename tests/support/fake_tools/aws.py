@@ -285,6 +285,10 @@ class FakeAws:
         ]
         return {"Stacks": [{"StackStatus": "CREATE_COMPLETE", "Outputs": outputs}]}
 
+    def cloudformation_get_template_summary(self, command: AwsCommand, call: Call) -> Response:
+        resources = self._get_stack(command).template["Resources"].values()
+        return {"ResourceTypes": [each["Type"] for each in resources]}
+
     def cloudformation_describe_stack_resource(self, command: AwsCommand, call: Call) -> Response:
         name = command.get("logical-resource-id")
         if name not in self._get_stack(command).template["Resources"]:

@@ -161,3 +161,8 @@ def test_a_dropped_file_moves_only_within_its_folder(tmp_path):
         replace_files(folder, [], {"old": f"{COPIES_FOLDER}/old"})
     (folder / COPIES_FOLDER).unlink()
     assert write(folder, [], obsolete=["old"]).moved == ("old",)
+
+
+def test_a_dropped_root_module_stays_whole():
+    module = ["main.tf", "unprotect_override.tf.off", "policies/karpenter.json"]
+    assert list_obsolete_files([*module, "old.yaml"], ["shop.yaml"]) == ["old.yaml"]

@@ -14,14 +14,12 @@ is_cluster_stack_started() {
     "its resources. Check your AWS account, or give the cluster another name and export again."
 }
 
-# holds_eks_cluster STACK...: a role that deploys the stack need not be allowed to list it.
+# holds_eks_cluster STACK...: every role that deploys may read the summary, but not every one may
+# list the resources. Only that list has what a transform adds.
 holds_eks_cluster() {
-  local may_list
-  may_list=$(is_found AccessDenied aws cloudformation list-stack-resources "$@") || return
-  if [ "$may_list" = no ]; then
-    has_eks_cluster
-    return
-  fi
+  local types
+  types=$(aws cloudformation get-template-summary "$@" --query ResourceTypes --output text) || return
+  contains_word "$types" AWS::EKS::Cluster && echo yes && return
   has_output aws cloudformation list-stack-resources "$@" --output text \
     --query "StackResourceSummaries[?ResourceType=='AWS::EKS::Cluster'].LogicalResourceId"
 }

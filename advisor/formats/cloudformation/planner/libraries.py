@@ -3,7 +3,6 @@
 from typing import Final
 
 from advisor.formats.aws.steps.access import ACCESS
-from advisor.formats.aws.steps.cluster import EKS
 from advisor.formats.aws.writing.stacks.steps import STACKS
 from advisor.formats.exporting.cluster_steps.capacity import CAPACITY
 from advisor.formats.exporting.cluster_steps.common import COMMON
@@ -13,7 +12,7 @@ _PACKAGE: Final = "advisor.formats.cloudformation.planner"
 UPDATES: Final = Library(_PACKAGE, "updates.sh", (STACKS, CAPACITY))
 STACK_ACCESS: Final = Library(_PACKAGE, "access.sh", (ACCESS,))
 KUBECONFIG: Final = Library(_PACKAGE, "kubeconfig.sh", (COMMON, STACKS))
-CLUSTER_STACK: Final = Library(_PACKAGE, "cluster_stack.sh", (STACKS, EKS))
+CLUSTER_STACK: Final = Library(_PACKAGE, "cluster_stack.sh", (STACKS, COMMON))
 
 _STACK_PACKAGE: Final = "advisor.formats.cloudformation.self_managed"
 _ETCD_HEALTH: Final = Library(_STACK_PACKAGE, "scripts/etcd_health.sh")

@@ -15,8 +15,8 @@ check_applied_export() {
     "It has export $EXPORT_ID, and lacks the steps that take back export $APPLIED_ID." \
     'Get the newest folder: pull, or undo your revert. To take a change back, revert only' \
     'the design (cluster.design.yaml) there, export again, and run apply.sh.' \
-    "If the newest folder is lost, set ADOPT=$APPLIED_ID. What only that folder created" \
-    'may then stay, or be deleted without a drain.')"
+    "If the newest folder is lost or was never committed, set ADOPT=$APPLIED_ID." \
+    'What only that folder created may then stay, or be deleted without a drain.')"
   CAUTION=$(say \
     "Warning: $CLUSTER in account $ACCOUNT was changed from elsewhere." \
     "This folder does not know export $APPLIED_ID, so what that created may stay, or be" \
