@@ -254,7 +254,7 @@ def _plan_update(
         overwrite=overwrite,
         export=serialize_record(record) if record else None,
         copy_all=bool(fixed) or is_change_unknown,
-        obsolete=list_obsolete_files(earlier.digests, files),
+        obsolete=list_obsolete_files(earlier.digests, files, record.design.name if record else ""),
     )
     written = _note_other_files(path, write.result, backends)
     if earlier.files is None and not is_first:

@@ -10,9 +10,13 @@ from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.input_files import DESIGN_FILE
 
 
-def list_obsolete_files(earlier: Collection[str], current: Collection[str]) -> list[str]:
+def list_obsolete_files(
+    earlier: Collection[str], current: Collection[str], cluster: str = ""
+) -> list[str]:
     """Return the ``earlier`` files that neither the ``current`` export nor a teardown needs."""
-    dropped = [name for name in earlier if name not in current and name != DESIGN_FILE]
+    # After a change of the target, the earlier tool needs its main file to delete the cluster.
+    needed = {*current, DESIGN_FILE, f"{cluster}.yaml"}
+    dropped = [name for name in earlier if name not in needed]
     # Terraform would destroy all that the state of an emptied root module has.
     dropped_modules = _find_root_modules(dropped) - _find_root_modules(current)
     return [
