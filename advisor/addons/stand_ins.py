@@ -1,4 +1,4 @@
-"""Decide what the export of an import sets up. A value that nobody chose selects nothing.
+"""Decide what the export of an import sets up. An assumed value selects nothing.
 
 Exporters take a design literally. They get the result of ``clear_stand_ins``, and a folder records
 that result, so the record of any release says what its folder installs.

@@ -300,3 +300,10 @@ def _get_faulty_field(imported: ImportResult, finding: Finding) -> str:
 
 def _identify_file_finding(finding: Finding) -> tuple[str, str, str]:
     return finding.rule, finding.path, finding.message
+
+
+def name_imported_field(reading: ImportedField) -> str:
+    """Return the design field, or else the key in the file or the item that could not be read."""
+    if reading.how is ValueOrigin.UNREADABLE:
+        return str(reading.value)
+    return reading.path or ".".join(str(part) for part in (reading.place or ())[1:])

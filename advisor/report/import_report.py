@@ -6,7 +6,12 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from advisor.formats.import_result import ImportedField, ImportResult, ValueOrigin
+from advisor.formats.import_result import (
+    ImportedField,
+    ImportResult,
+    ValueOrigin,
+    name_imported_field,
+)
 from advisor.formats.registry import get_reader
 from advisor.model.design import Design
 from advisor.model.text import printable
@@ -67,13 +72,6 @@ def _get_heading_overrides(imported: ImportResult) -> Mapping[ValueOrigin, str]:
         if get_reader(imported.source).keeps_source and imported.source != _RETIRED_FORMAT
         else _READ_ONLY_FORMAT_HEADINGS
     )
-
-
-def name_imported_field(reading: ImportedField) -> str:
-    """Return the design field, or else the key in the file or the item that could not be read."""
-    if reading.how is ValueOrigin.UNREADABLE:
-        return str(reading.value)
-    return reading.path or ".".join(str(part) for part in (reading.place or ())[1:])
 
 
 def _format_imported_field(reading: ImportedField, margin: str, screen: Screen) -> list[str]:

@@ -194,3 +194,15 @@ def test_several_stacks_are_only_edited_in_place(run):
     change({"kubernetes.version": "1.37"}, "saved.yaml")
     done = run("export", "cloudformation", "saved.yaml", "-o", "infra")
     assert "1.37" in Path("infra/cluster.yaml").read_text(), done.err
+
+
+def test_several_eksctl_configs_are_generated_as_one(run):
+    Path("infra").mkdir()
+    Path("infra/nodes.yaml").write_text(
+        CONFIG.partition("iam:")[0] + "managedNodeGroups: [{name: batch}]\n"
+    )
+    save(run, CONFIG)
+    done = run("export", "eksctl", "infra")
+    assert done.out.count("kind: ClusterConfig") == 1
+    assert "name: batch" in done.out
+    assert "left out: iam.serviceAccounts" in done.err

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from advisor import api
+from advisor.actions.export import design as export_design
 from advisor.actions.export.folder import (
     plan_export_directory,
     update_export_directory,
@@ -78,13 +78,13 @@ def test_an_addon_without_a_release_keeps_its_resources(tmp_path, target, preset
 
 def test_an_edit_after_the_design_was_read_is_a_conflict(run, monkeypatch):
     export_preset(run, "kops", "dev", {"title": "Ours"})
-    generate = api.export
+    generate = export_design.prepare_export
 
     def edit_and_generate(*arguments, **options):
         DESIGN.write_text(DESIGN.read_text().replace("Ours", "Theirs"))
         return generate(*arguments, **options)
 
-    monkeypatch.setattr(api, "export", edit_and_generate)
+    monkeypatch.setattr(export_design, "prepare_export", edit_and_generate)
     done = run("export", "kops", "infra", "-o", "infra/")
     assert (done.code, "title: Theirs -> Ours" in done.err) == (2, True)
     assert "Theirs" in DESIGN.read_text()

@@ -6,7 +6,7 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.errors import AdvisorError
-from advisor.formats.import_result import ImportResult, ValueOrigin
+from advisor.formats.import_result import ImportResult, ValueOrigin, name_imported_field
 from advisor.model.design import Design
 from advisor.model.imported.assumed_zones import list_unusable_zones
 from advisor.model.text import printable
@@ -33,8 +33,6 @@ def describe_unmodeled_settings(imported: ImportResult | None) -> str:
     """Name the imported settings that no design field holds; empty if there are none."""
     if imported is None:
         return ""
-    from advisor.report.import_report import name_imported_field  # only imports need this
-
     readings = imported.of(ValueOrigin.NOT_UNDERSTOOD)
     names = list(dict.fromkeys(printable(name_imported_field(each), 120) for each in readings))
     if not names:

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.import_result import ImportResult, ValueOrigin
+from advisor.formats.import_result import ImportResult, ValueOrigin, name_imported_field
 from advisor.model.design import Design
 from advisor.model.text import printable
 from advisor.model.vocabulary import Tool
-from advisor.report.import_report import name_imported_field
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
 from advisor.report.summary.findings import format_finding
 from advisor.report.wording.findings import describe_platform, format_position

@@ -9,10 +9,10 @@ from advisor.catalog.snapshot import bundled
 from advisor.formats.importer import import_file
 from advisor.model import paths
 from advisor.model.derived_fields import update_origin
-from advisor.model.design import Design
+from advisor.model.design import Design, Inference
 from advisor.model.documents.document import read_design, write_design
 from advisor.model.imported.assumed_zones import keep_assumed_zones, list_unusable_zones
-from tests.cli.test_export_of_imports import CLUSTER_STACK, CONFIG, POLICIES
+from tests.cli.test_export_of_imports import CLUSTER_STACK, CONFIG, DRIVER, POLICIES
 
 UNKNOWN = update_origin(Design(name="shop"), assumed=dict.fromkeys(Design.model_fields))
 
@@ -84,3 +84,41 @@ def test_assumed_azs_are_usable_unless_a_cluster_has_others(region, letters):
 def test_a_template_gets_usable_azs():
     design = read(CLUSTER_STACK + "Parameters: {Region: {Type: String, Default: us-west-1}}\n")
     assert design.placement.zones == ("us-west-1a", "us-west-1c")
+
+
+@pytest.mark.parametrize(
+    ("answer", "path", "off", "on"),
+    [
+        ({"observability.metrics": "prometheus"}, "observability.alerting", "none", "external"),
+        ({"load_balancing.domain": "shop.io"}, "load_balancing.kind", "none", "nlb"),
+        ({"storage.encrypted": True}, "storage.default_class", None, "gp3"),
+    ],
+)
+def test_an_answer_brings_back_what_it_needs(answer, path, off, on):
+    cleared = stand_ins.clear_stand_ins(UNKNOWN)
+    assert paths.get(cleared, path) == off
+    assert paths.get(stand_ins.clear_stand_ins(paths.replace(cleared, answer)), path) == on
+
+
+def test_the_load_balancer_of_a_template_needs_no_log_bucket_and_keeps_its_type():
+    values = {"load_balancing.kind": "alb", "load_balancing.access_logs": True}
+    inferred = {path: Inference(value=str(values[path]), evidence="an ALB") for path in values}
+    design = update_origin(paths.replace(UNKNOWN, values), inferred=inferred)
+    assert not stand_ins.clear_stand_ins(design).load_balancing.access_logs
+    answered = paths.replace(design, {"load_balancing.domain": "shop.io"})
+    assert stand_ins.clear_stand_ins(answered).load_balancing.kind == "alb"
+
+
+def test_a_confirmed_value_is_neither_external_nor_merely_kept():
+    unedited = read(CONFIG + POLICIES)
+    design = paths.replace(unedited, {"load_balancing.dns": "external-dns"})
+    marked = stand_ins.mark_external_addons(design, unedited)
+    assert "external-dns" not in marked.origin.external_addons
+    assert "load_balancing.dns" not in stand_ins.list_kept_selections(design, design)
+
+
+def test_the_notes_name_a_storage_class_only_with_its_driver():
+    added, _ = stand_ins.describe_selections(read(CONFIG))
+    assert "up Prometheus, Fluent Bit, Pod Security labels and an ACM certificate, which" in added
+    added, _ = stand_ins.describe_selections(read(CONFIG + DRIVER))
+    assert "a default StorageClass" in added
