@@ -57,7 +57,6 @@ from advisor.formats.exporting.bundle_model.description import (
     Deployment,
     resolve_installation,
 )
-from advisor.formats.exporting.bundle_model.secrets_key import needs_prepared_key
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.lines import Command
@@ -222,11 +221,6 @@ def _describe_creation(draft: EksctlExportContext) -> Iterator[str]:
         yield (
             "The node groups are created after the VPC endpoints. The Amazon VPC CNI gets its "
             "credentials through the eks-auth endpoint, which eksctl does not create."
-        )
-    if needs_prepared_key(design):
-        yield (
-            "eksctl utils enable-secrets-encryption switches the new cluster to the KMS key from "
-            "prepare.sh. This cannot be undone, and eksctl waits up to 80 minutes for it."
         )
     if list_pools_blocking_karpenter(design):
         yield (

@@ -31,7 +31,7 @@ from advisor.formats.eksctl.planner.api_access import (
     set_endpoints,
     starts_with_temporary_endpoint,
 )
-from advisor.formats.eksctl.planner.control_plane import encrypt_secrets
+from advisor.formats.eksctl.planner.control_plane import encrypt_secrets, get_secrets_key_alias
 from advisor.formats.eksctl.planner.node_group_updates import GroupUpdate
 from advisor.formats.eksctl.planner.node_groups import create_node_groups
 from advisor.formats.eksctl.planner.node_platforms import admit_karpenter_nodes
@@ -131,6 +131,8 @@ def _edit_config(state: ClusterState) -> Iterator[Call]:
     roles = list_principals(state)
     if roles and get_nested(access, "bootstrapClusterCreatorAdminPermissions") is not False:
         yield call_function(_LIBRARY, "omit_creator_entry", CONFIG, *roles, into="config")
+    if alias := get_secrets_key_alias(design):
+        yield call_function(_LIBRARY, "add_secrets_key", CONFIG, alias, into="config")
 
 
 def _resume(what: str, parts: Iterable[Call | Prose], command: str) -> Step:
@@ -170,8 +172,9 @@ def _complete_parts(state: ClusterState) -> Iterator[Step]:
     yield _resume("create the remaining parts", _follow_nodes(state), "eksctl create addon")
     yield from associate_providers(state).values()
     yield from admit_karpenter_nodes(design)
-    if needs_prepared_key(design):  # its ARN is unknown when the config is written
-        yield encrypt_secrets(design, _ATTACH_KEY)
+    if needs_prepared_key(design):  # an earlier export can have started the creation without it
+        attach = encrypt_secrets(design, _ATTACH_KEY)
+        yield replace(attach, title="On resume, attach the KMS key if it is missing")
     # Last, so that eksctl can still delete a cluster whose creation failed.
     if design.control_plane.deletion_protection:
         protection = list_cluster_settings(design)["control_plane.deletion_protection"]

@@ -34,6 +34,16 @@ admit_this_host() {
   patch_config "$1" "{\"vpc\": {\"publicAccessCIDRs\": [\"$cidr\"]}}"
 }
 
+# add_secrets_key CONFIG ALIAS: the ARN is unknown until prepare.sh has run. A key in CONFIG stays.
+add_secrets_key() {
+  local key
+  key=$(patch_config "$1" '{}' 'jsonpath={.secretsEncryption.keyARN}') || return
+  if [ -z "$key" ]; then
+    key=$(run_aws kms describe-key --key-id "$2" --query KeyMetadata.Arn --output text) || return
+  fi
+  patch_config "$1" "{\"secretsEncryption\": {\"keyARN\": \"$key\"}}"
+}
+
 # set_endpoints_after OPTIONS COMMAND...: also if COMMAND fails.
 set_endpoints_after() {
   local result=0
