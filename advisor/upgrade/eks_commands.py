@@ -14,7 +14,7 @@ from advisor.formats.exporting.cluster_steps.capacity import (
     select_nodes,
     wait_for_capacity,
 )
-from advisor.formats.exporting.cluster_steps.common import RUN_KUBECTL
+from advisor.formats.exporting.cluster_steps.common import RUN_KUBECTL, wait_for_success
 from advisor.formats.exporting.cluster_steps.older_nodes import DRAIN_OPTIONS
 from advisor.formats.exporting.history import NODE_GROUP
 from advisor.formats.steps.calls import (
@@ -115,7 +115,7 @@ class EksCommands:
         update = ("--name", self.cluster, *scope, "--update-id", expand_variable("UPDATE"))
         return [
             self.call_aws(f"eks {command}", *words, query="update.id", into="UPDATE"),
-            _wait_for_success("update.status", self.call_aws("eks describe-update", *update)),
+            wait_for_success("update.status", self.call_aws("eks describe-update", *update)),
         ]
 
     def upgrade_addons(self, has_roles: Mapping[str, bool], minor: str) -> Iterator[Step]:
@@ -187,7 +187,7 @@ class EksCommands:
         """Return the step that waits for the latest instance refresh to end."""
         command = "autoscaling describe-instance-refreshes"
         describe = self.call_aws(command, "--auto-scaling-group-name", group)
-        wait = _wait_for_success("InstanceRefreshes[0].Status", describe)
+        wait = wait_for_success("InstanceRefreshes[0].Status", describe)
         return Step("Wait for the instance refresh", [wait], f"aws {command}")
 
     def restart_fargate_pods(self) -> Step:
@@ -226,7 +226,3 @@ class EksCommands:
 def describe_fargate_profile(name: str) -> Component:
     """Describe a Fargate profile in a plan that runs ``restart_fargate_pods``."""
     return Component(ComponentKind.FARGATE_PROFILE, name, "Each step recreates its pods.")
-
-
-def _wait_for_success(query: str, describe: Call) -> Call:
-    return call_function(EKS_UPGRADE, "wait_for_success", query, *describe.words)

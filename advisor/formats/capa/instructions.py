@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from ipaddress import ip_network
 from typing import Final
 
-from advisor.formats.aws.steps.cluster import call_eks, log_in
+from advisor.formats.aws.steps.cluster import call_eks, log_in, update_cluster_config
 from advisor.formats.aws.steps.settings import list_cluster_settings, set_log_retention
 from advisor.formats.aws.writing.addons.installation import (
     list_unprotect_commands,
@@ -156,7 +156,7 @@ def _list_finishing_commands(draft: CapaDraft) -> Iterator[str]:
 def _apply_eks_settings(draft: CapaDraft) -> Iterator[Call]:
     """Yield the calls for the EKS settings that CAPA has no field for.
 
-    Each update waits first, because EKS rejects concurrent cluster updates.
+    Each update waits first, because EKS rejects it while one of CAPA's own updates runs.
     """
     design, name = draft.design, ("--name", draft.cluster)
     plane, settings = design.control_plane, list_cluster_settings(design)
@@ -167,7 +167,7 @@ def _apply_eks_settings(draft: CapaDraft) -> Iterator[Call]:
     }
     for path in filter(wanted.get, wanted):
         yield call_eks(design, "wait cluster-active", *name)
-        yield call_eks(design, "update-cluster-config", *name, *settings[path].options)
+        yield from update_cluster_config(design, *settings[path].options)
     if get_control_plane_log_retention(design):
         yield set_log_retention(design)
     yield from _list_creating_calls(*resources.create_node_access_entry(draft))

@@ -1,20 +1,5 @@
 # shellcheck shell=bash disable=SC2016
 
-# wait_for_success QUERY COMMAND...: polls the status that QUERY selects, and prints the last one.
-# A waiter on the resource itself returns before an update starts, and after it fails.
-wait_for_success() {
-  local progress
-  while true; do
-    progress=$("${@:2}" --query "$1" --output text) || return
-    case $progress in
-      Pending | *InProgress | Baking) sleep 30 ;;
-      *) break ;;
-    esac
-  done
-  echo "$progress"
-  [ "$progress" = Successful ]
-}
-
 # copy_node_group OLD NEW AMI_TYPE: creates NEW with the settings and size of OLD, unless it exists.
 copy_node_group() {
   local group settings found

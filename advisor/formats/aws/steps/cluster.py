@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Final
 
-from advisor.formats.exporting.cluster_steps.common import COMMON, call_aws
-from advisor.formats.steps.calls import Call, Word, call_function
+from advisor.formats.exporting.cluster_steps.common import COMMON, call_aws, wait_for_success
+from advisor.formats.steps.calls import Call, Word, call_function, expand_variable
 from advisor.formats.steps.library import Library
 from advisor.formats.steps.step import Step
 from advisor.model.design import Design
@@ -22,6 +23,14 @@ def build_variables(design: Design) -> dict[str, Word | tuple[Word, ...]]:
 def call_eks(design: Design, command: str, *options: Word) -> Call:
     """Return an ``aws eks`` command in the design's Region. ``command`` may have two words."""
     return call_aws(f"eks {command}", design.placement.region, *options)
+
+
+def update_cluster_config(design: Design, *options: Word) -> list[Call]:
+    """Return the calls that update the cluster, wait for the result and fail if the update does."""
+    name, output = ("--name", design.name), ("--query", "update.id", "--output", "text")
+    start = call_eks(design, "update-cluster-config", *name, *options, *output)
+    describe = call_eks(design, "describe-update", *name, "--update-id", expand_variable("update"))
+    return [replace(start, into="update"), wait_for_success("update.status", describe)]
 
 
 def log_in(design: Design) -> Call:

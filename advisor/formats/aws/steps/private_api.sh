@@ -59,12 +59,12 @@ remove_temporary_rules() {
 }
 
 enable_private_endpoint() {
-  local found
+  local found update
   found=$(describe_cluster cluster.resourcesVpcConfig.endpointPrivateAccess) || return
   [ "$found" != True ] || return 0
-  run_aws eks update-cluster-config --name "$CLUSTER" \
-    --resources-vpc-config endpointPrivateAccess=true || return
-  run_aws eks wait cluster-active --name "$CLUSTER"
+  update=$(run_aws eks update-cluster-config --name "$CLUSTER" \
+    --resources-vpc-config endpointPrivateAccess=true --query update.id --output text) || return
+  wait_for_eks_update "$update"
 }
 
 # Any HTTP status proves the route and the rule.

@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Final, NamedTuple
 
-from advisor.formats.aws.steps.cluster import EKS, call_eks
+from advisor.formats.aws.steps.cluster import EKS, update_cluster_config
 from advisor.formats.aws.writing.features import (
     TIERS,
     allows_hybrid_nodes,
@@ -82,11 +82,7 @@ def list_cluster_settings(design: Design) -> dict[str, ClusterSetting]:
 
 def set_cluster_setting(design: Design, setting: ClusterSetting, once: Once | None = None) -> Step:
     """Return the step for one setting. EKS rejects an update that changes nothing."""
-    name = ("--name", design.name)
-    calls = [
-        call_eks(design, "update-cluster-config", *name, *setting.options),
-        call_eks(design, "wait cluster-active", *name),
-    ]
+    calls = update_cluster_config(design, *setting.options)
     check = call_function(EKS, "has_cluster_value", setting.query, setting.value)
     title = f"Set {setting.label}"
     return Step(title, calls, "aws eks update-cluster-config", check=check, once=once)

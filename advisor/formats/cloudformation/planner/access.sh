@@ -29,14 +29,10 @@ list_identity_providers() {
 
 # remove_identity_provider NAME
 remove_identity_provider() {
-  local found
+  local found update
   found=$(list_identity_providers) || return
   contains_word "$found" "$1" || return 0
-  run_eks disassociate-identity-provider-config --identity-provider-config "type=oidc,name=$1" ||
-    return
-  while found=$(list_identity_providers); do
-    contains_word "$found" "$1" || return 0
-    sleep 30 || return
-  done
-  return 1
+  update=$(run_eks disassociate-identity-provider-config \
+    --identity-provider-config "type=oidc,name=$1" --query update.id --output text) || return
+  wait_for_eks_update "$update"
 }

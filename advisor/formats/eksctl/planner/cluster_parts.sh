@@ -65,12 +65,13 @@ has_eks_addon() { is_found ResourceNotFoundException run_eks describe-addon --ad
 
 # eksctl sends no values for an add-on that has none, which leaves the old ones.
 clear_addon_values() {
-  local values
+  local values update
   values=$(run_eks describe-addon --addon-name "$1" \
     --query 'addon.configurationValues || `"{}"`' --output text) || return
   [ "$values" != '{}' ] || return 0
-  run_eks update-addon --addon-name "$1" --configuration-values '{}' || return
-  run_aws eks wait addon-active --cluster-name "$CLUSTER" --addon-name "$1"
+  update=$(run_eks update-addon --addon-name "$1" --configuration-values '{}' \
+    --query update.id --output text) || return
+  wait_for_eks_update "$update" --addon-name "$1"
 }
 
 # has_pod_identity NAMESPACE SERVICE_ACCOUNT

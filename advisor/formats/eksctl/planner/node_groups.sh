@@ -11,21 +11,6 @@ require_node_groups() {
   done
 }
 
-# update_node_group NAME OPTION VALUE
-# A waiter on the group's status would return before an update starts, and after it fails.
-update_node_group() {
-  local update state
-  update=$(run_eks update-nodegroup-config --nodegroup-name "$@" \
-    --query update.id --output text) || return
-  while state=$(run_aws eks describe-update --name "$CLUSTER" \
-    --nodegroup-name "$1" --update-id "$update" --query update.status --output text); do
-    echo "Update $update of node group $1: $state"
-    [ "$state" = InProgress ] || break
-    sleep 10
-  done
-  [ "$state" = Successful ]
-}
-
 # remove_node_label NAME KEY_AS_JSON
 remove_node_label() {
   local found

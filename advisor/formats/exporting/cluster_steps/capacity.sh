@@ -72,15 +72,21 @@ clamp_size() {
   esac
 }
 
+# update_node_group NAME OPTION VALUE
+update_node_group() {
+  local update
+  update=$(run_aws eks update-nodegroup-config --cluster-name "$CLUSTER" --nodegroup-name "$@" \
+    --query update.id --output text) || return
+  wait_for_eks_update "$update" --nodegroup-name "$1"
+}
+
 # resize_node_group NAME MIN MAX [LOW [HIGH]]: keeps the size in LOW to HIGH, and sets "size" to it.
 # EKS rejects limits that exclude the current size, so all three values are set together.
 resize_node_group() {
   local live
   live=$(read_node_group_size "$1") && size=$(clamp_size "$live" "${4:-$2}" "${5-}") || return
   [ "$size" = "$live" ] && return
-  run_aws eks update-nodegroup-config --cluster-name "$CLUSTER" --nodegroup-name "$1" \
-    --scaling-config "minSize=$2,maxSize=$3,desiredSize=$size" || return
-  run_aws eks wait nodegroup-active --cluster-name "$CLUSTER" --nodegroup-name "$1"
+  update_node_group "$1" --scaling-config "minSize=$2,maxSize=$3,desiredSize=$size"
 }
 
 # resize_auto_scaling_group NAME MIN MAX [LOW [HIGH]]: keeps the size in LOW to HIGH, and sets "size".

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.steps.calls import Call, Word, call_program
+from advisor.formats.steps.calls import Call, Word, call_function, call_program
 from advisor.formats.steps.library import BASICS, Library
 
 PACKAGE: Final = "advisor.formats.exporting.cluster_steps"
@@ -14,6 +14,11 @@ RUN_KUBECTL: Final = Call(("run_kubectl",), BASICS)
 
 
 def call_aws(command: str, region: str, *options: Word, into: str = "") -> Call:
-    """Return an AWS CLI command, such as ``eks wait cluster-active``. ``region`` can be empty."""
+    """Return an AWS CLI command, such as ``eks describe-cluster``. ``region`` can be empty."""
     place = ("--region", region) if region else ()
     return call_program("aws", *command.split(), *place, *options, into=into)
+
+
+def wait_for_success(query: str, describe: Call) -> Call:
+    """Return the call that waits for an update, whose status ``describe`` has at ``query``."""
+    return call_function(COMMON, "wait_for_success", query, *describe.words)
