@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from advisor.catalog import Catalog
-from advisor.formats.aws.steps.cluster import EKS, connect_to_cluster
+from advisor.formats.aws.steps.cluster import EKS, connect_to_cluster, select_context
 from advisor.formats.aws.writing.resource_selection import NODE_JOIN_SECONDS
 from advisor.formats.exporting.cluster_steps.capacity import (
     Successor,
@@ -57,7 +57,7 @@ class EksCommands:
 
     def _select_cluster(self) -> Call:
         """Return the call after which kubectl and Helm act on this cluster."""
-        return self.call_aws("eks update-kubeconfig", "--name", self.cluster)
+        return select_context(self.call_aws("eks update-kubeconfig", "--name", self.cluster))
 
     def upgrade_control_plane(self, minor: str) -> Step:
         """Return the step that upgrades the control plane and waits for the result."""

@@ -24,7 +24,9 @@ create_standby() {
   else
     set -- "$1" --create
   fi
+  # The standby's context belongs in the user's kubeconfig, and not in the one of this run.
+  [ -z "${USER_KUBECONFIG+set}" ] || local -x KUBECONFIG=$USER_KUBECONFIG
   context=$(kubectl config current-context) || return
   AS_CHANGE_SCRIPT='' "./$1/apply.sh" "${@:2}" ${YES:+--yes} || result=$?
-  kubectl config use-context "$context" >/dev/null && return "$result"
+  kubectl config use-context "$context" && return "$result"
 }

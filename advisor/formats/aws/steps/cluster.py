@@ -34,10 +34,22 @@ def update_cluster_config(design: Design, *options: Word) -> list[Call]:
 
 
 def log_in(design: Design) -> Call:
-    """Return the call that adds the cluster to the kubeconfig and selects it."""
+    """Return the call that writes the cluster's kubeconfig entry. It replaces an existing one."""
     return call_eks(design, "update-kubeconfig", "--name", design.name)
 
 
-def connect_to_cluster(*first: Call) -> Step:
-    """Return the step after which ``run_kubectl`` works. A folder passes ``log_in`` too."""
-    return Step("", [*first, call_function(EKS, "use_own_kubeconfig")], connects=True)
+def select_context(login: Call) -> Call:
+    """Return the call that selects the cluster in the user's kubeconfig, and keeps its entry."""
+    return call_function(EKS, "select_context", *login.words)
+
+
+def connect_to_cluster(login: Call | None = None) -> Step:
+    """Return the step after which ``run_kubectl`` works.
+
+    A folder passes ``log_in``, which also connects its other scripts and the user's own kubectl.
+    """
+    if login is None:
+        calls = [call_function(EKS, "use_own_kubeconfig")]
+    else:
+        calls = [select_context(login), call_function(EKS, "export_own_kubeconfig")]
+    return Step("", calls, connects=True)

@@ -21,6 +21,59 @@ use_own_kubeconfig() {
   KUBE=(--kubeconfig "$file")
 }
 
+# The folder's other scripts then act as the caller too, and not as the role of the user's context.
+export_own_kubeconfig() {
+  USER_KUBECONFIG=${KUBECONFIG-}
+  use_own_kubeconfig && export KUBECONFIG=${KUBE[*]:1}
+}
+
+# read_kubeconfig JSONPATH OPTION...
+read_kubeconfig() { kubectl config view --raw -o "jsonpath=$1" "${@:2}"; }
+
+# find_context ARN: prints a context of that cluster, at best the current one or the one named ARN.
+find_context() {
+  local names current name
+  # kubectl cannot filter an empty list. A context whose cluster was deleted is of no use either.
+  names=$(read_kubeconfig '{.clusters[*].name}') || return
+  contains_word "$names" "$1" || return 0
+  names=$(read_kubeconfig '{.contexts[*].context.cluster}') || return
+  contains_word "$names" "$1" || return 0
+  names=$(read_kubeconfig "{range .contexts[?(@.context.cluster=='$1')]}{.name}{'\n'}{end}") &&
+    current=$(read_kubeconfig '{.current-context}') || return
+  for name in "$current" "$1" "${names%%$'\n'*}"; do
+    if [[ $'\n'$names$'\n' == *$'\n'"$name"$'\n'* ]]; then break; fi
+  done
+  echo "$name"
+}
+
+# refresh_cluster_entry ARN SERVER CA: a cluster that was created again has another server and CA.
+refresh_cluster_entry() {
+  local known
+  known=$(read_kubeconfig "{.clusters[?(@.name=='$1')].cluster.certificate-authority-data}") ||
+    return
+  [ -n "$known" ] && [ "$known" != "$3" ] || return 0
+  kubectl config set-cluster "$1" --server "$2" &&
+    kubectl config set "clusters.$1.certificate-authority-data" "$3"
+}
+
+# select_context LOGIN...: makes the cluster's context current. LOGIN, aws eks update-kubeconfig,
+# would drop the proxy, role and namespace of an existing entry, so it only adds a missing one.
+select_context() {
+  local file entry arn server authority context
+  file=$(mktemp) && "$@" --kubeconfig "$file" >/dev/null || return
+  entry=$(read_kubeconfig '{.current-context} {..server} {..certificate-authority-data}' \
+    --kubeconfig "$file") && rm -f "$file" || return
+  read -r arn server authority <<<"$entry"
+  context=$(find_context "$arn") || return
+  if [ -z "$context" ]; then
+    "$@" || return
+  else
+    refresh_cluster_entry "$arn" "$server" "$authority" || return
+    kubectl config use-context "$context" >/dev/null || return
+  fi
+  echo "Your current kubectl context is now ${context:-$arn}."
+}
+
 # find_vpc_endpoints SERVICE COMMAND...: COMMAND prints the ID of the VPC.
 find_vpc_endpoints() {
   local vpc
