@@ -16,13 +16,16 @@ from typing import Any, NamedTuple
 
 import pytest
 
+from advisor import api
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.eksctl.planner.access import name_entry_stack
+from advisor.model import paths
+from advisor.model.design import Design
 from tests.support.control_plane import run_control_plane
 from tests.support.eksctl_oracle import remove_keys_after_0_215
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import ANSWERS, answer_preset
 from tests.support.go_oracles import build_oracle
 from tests.support.mock_aws import connect_to_mock, run_mock_aws
 from tests.support.programs import require_program
@@ -107,7 +110,7 @@ def account(tmp_path_factory):
             "CREATOR_CIDR": "192.88.99.1/32",
             "NO_PROXY": "127.0.0.1",
         }
-        services = ("autoscaling", "cloudformation", "ec2", "eks")
+        services = ("autoscaling", "cloudformation", "ec2", "eks", "kms")
         clients = {s: stack.enter_context(connect_to_mock(s, url, REGION)) for s in services}
         yield Account(folder, variables, clients)
 
@@ -127,6 +130,10 @@ class Cluster:
     def apply(self, changes: dict[str, Any], *options: str) -> subprocess.CompletedProcess[str]:
         with EXPORT_LOCK:
             design = answer_preset("eks-standard", BASE | changes | {"name": self._name})
+        return self.apply_design(design, *options)
+
+    def apply_design(self, design: Design, *options: str) -> subprocess.CompletedProcess[str]:
+        with EXPORT_LOCK:
             export, folder = writing.export("eksctl", design, bundled()), self._home / "export"
             update_export_directory(export, folder, bundled(), overwrite=True)
         config = folder / export.file
@@ -221,6 +228,23 @@ def test_a_changed_cluster_equals_a_new_one(clusters, name):
         assert done.returncode == 0, done.stdout
         assert changed.describe() == new.describe()
     assert bool(groups - changed.list_groups().keys()) == (name in REPLACES)
+
+
+def test_the_default_cluster_is_created_with_its_key(account):
+    kms, eks = account.clients["kms"], account.clients["eks"]
+    key = kms.create_key()["KeyMetadata"]  # in place of prepare.sh
+    kms.create_alias(AliasName="alias/keyed-secrets", TargetKeyId=key["KeyId"])
+    design = paths.replace(api.propose(tool="eksctl").recommended, ANSWERS | {"name": "keyed"})
+    assert not design.identity.irsa  # eksctl would contact the OIDC issuer
+    done = Cluster(account, "keyed").apply_design(design, "--create")
+    assert done.returncode == 0, done.stdout
+    cluster = eks.describe_cluster(name="keyed")["cluster"]
+    assert cluster["encryptionConfig"] == [
+        {"provider": {"keyArn": key["Arn"]}, "resources": ["secrets"]}
+    ]
+    assert cluster["deletionProtection"] is True
+    assert "80 minutes" not in done.stdout
+    assert f"Your current kubectl context is now {cluster['arn']}." in done.stdout
 
 
 def test_a_resumed_and_changed_cluster_equals_a_new_one(account):

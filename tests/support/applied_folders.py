@@ -91,8 +91,7 @@ class AppliedFolder:
 
     def run(self, command: str, *answers: str, **variables: str) -> ScriptRun:
         """Run a line such as ``./apply.sh --yes``. Only with ``answers`` does it get a terminal."""
-        if self.target != "kops" and self.account.cluster:
-            self.account.cluster.is_updating = False  # time has passed
+        self.account.updates.clear()  # time has passed
         settings = describe_fake_cluster(self.target, self.design) | variables
         settings["TMPDIR"] = str(self.path.parent)
         if self._stubbed:
@@ -150,7 +149,8 @@ class AppliedFolder:
     def _answer_kubectl(self, call: Call) -> str:
         known = " ".join((GLOBAL_FLAGS, *COMMAND_FLAGS.values()))
         words, flags = parse_flags(call.arguments, known)
-        if words[0] != "version" and "--local" not in flags:
+        needs_no_context = words[:2] == ["config", "view"] and "--minify" not in flags
+        if words[0] != "version" and "--local" not in flags and not needs_no_context:
             self.account.require_login(call, *flags.get("--kubeconfig", ())[-1:])
             if words[0] != "config":
                 self.account.require_api()

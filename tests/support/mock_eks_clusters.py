@@ -22,6 +22,7 @@ from moto.autoscaling.models import FakeAutoScalingGroup, autoscaling_backends
 from moto.cloudformation.models import Stack, cloudformation_backends
 from moto.core import DEFAULT_ACCOUNT_ID
 from moto.core.common_models import CloudFormationModel
+from moto.logs.models import logs_backends
 from werkzeug.serving import make_server
 from werkzeug.wrappers import Request, Response
 
@@ -113,6 +114,9 @@ class EksWithNodes(MockEks):
 
     def create_cluster(self, cluster: Document, stack_id: str) -> Document:
         cluster["tags"] = {tag["key"]: tag["value"] for tag in cluster.get("tags", ())}
+        if cluster.get("logging", {}).get("clusterLogging", {}).get("enabledTypes"):
+            logs = logs_backends[DEFAULT_ACCOUNT_ID][REGION]
+            logs.create_log_group(f"/aws/eks/{cluster['name']}/cluster", {})
         cluster["logging"] = {"clusterLogging": []}
         self._create(("clusters",), cluster)
         authority = base64.b64encode(self._proxy.certificate.read_bytes()).decode()

@@ -7,9 +7,10 @@ from ipaddress import ip_network
 from typing import Final
 
 from advisor.formats.aws.steps.cluster import call_eks, log_in, update_cluster_config
-from advisor.formats.aws.steps.settings import list_cluster_settings, set_log_retention
-from advisor.formats.aws.writing.addons.installation import (
+from advisor.formats.aws.steps.settings import (
+    list_cluster_settings,
     list_unprotect_commands,
+    set_log_retention,
 )
 from advisor.formats.aws.writing.features import (
     TIERS,

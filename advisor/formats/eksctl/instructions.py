@@ -10,13 +10,13 @@ from advisor.addons.addon import Installation
 from advisor.addons.capacity import TOLERATED_BY_KARPENTER, list_pools_blocking_karpenter
 from advisor.addons.resolution import get_role_placeholder
 from advisor.addons.target import Distribution
+from advisor.formats.aws.steps.settings import list_unprotect_commands
 from advisor.formats.aws.writing.access_entries import describe_listed_roles, format_policy_arn
 from advisor.formats.aws.writing.addons.in_cluster import order_companion_files
 from advisor.formats.aws.writing.addons.installation import (
     EKS_LOOKUPS,
     build_eks_guard,
     build_eks_target,
-    list_unprotect_commands,
 )
 from advisor.formats.aws.writing.features import has_pod_iam_roles, list_node_group_pools
 from advisor.formats.aws.writing.network.api_access import describe_disconnection

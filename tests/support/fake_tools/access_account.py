@@ -13,7 +13,7 @@ from typing import Any
 
 import yaml
 
-from tests.support.fake_tools.aws import FakeAws, Response, fail
+from tests.support.fake_tools.aws import STARTED_UPDATE, FakeAws, Response, fail
 from tests.support.fake_tools.aws_cli import AwsCommand
 from tests.support.fake_tools.call import Call, ToolError, parse_flags
 
@@ -112,8 +112,12 @@ class FakeAccessEntries(FakeAws):
     def eks_list_identity_provider_configs(self, command: AwsCommand, call: Call) -> Response:
         return {"identityProviderConfigs": [{"name": name} for name in self.providers]}
 
-    def eks_disassociate_identity_provider_config(self, command: AwsCommand, call: Call) -> None:
-        self.providers.remove(command.get("identity-provider-config").partition("name=")[2])
+    def eks_disassociate_identity_provider_config(
+        self, command: AwsCommand, call: Call
+    ) -> Response:
+        if self.start_update(command, call):
+            self.providers.remove(command.get("identity-provider-config").partition("name=")[2])
+        return STARTED_UPDATE
 
     def deploy_entries(self, template: Any, values: dict[str, str]) -> None:
         """Create and update a stack's resources first, and delete the others last."""

@@ -27,6 +27,8 @@ _MISSING_BUCKET_SETTINGS = {
     "replication": "ReplicationConfigurationNotFoundError",
 }
 _IAM_NAMES = ("RoleName", "ManagedPolicyName", "InstanceProfileName", "UserName", "GroupName")
+_UPDATE_ID = "update-1"
+STARTED_UPDATE = {"update": {"id": _UPDATE_ID, "status": "InProgress"}}
 _QUOTA_CODES = {
     "ec2": ("L-1216C47A", "L-34B43A08", "L-DB2E81BA", "L-3819A6DF", "L-417A185B", "L-0263D0A3"),
     "vpc": ("L-F678F1CE",),
@@ -47,6 +49,10 @@ class Stack:
     parameters: dict[str, str] = field(default_factory=dict)
 
 
+def _get_update_scope(command: AwsCommand) -> tuple[str, str]:
+    return command.get("nodegroup-name"), command.get("addon-name")
+
+
 class FakeAws:
     """Keeps buckets, certificates and stacks.
 
@@ -64,6 +70,9 @@ class FakeAws:
         """The opt-in Regions that the account has enabled."""
         self.public_access_block: dict[str, bool] = {}
         """The account's settings of S3 Block Public Access."""
+        self.updates: dict[tuple[str, str], list[str]] = {}
+        """The coming states of each running EKS update, by its node group and add-on."""
+        self._update_states: dict[tuple[str, str], str] = {}
         self._certificate: Response = {}
         self._created: dict[str, list[Response]] = {"providers": [], "vaults": [], "workspaces": []}
 
@@ -125,6 +134,34 @@ class FakeAws:
     def eks_describe_cluster(self, command: AwsCommand, call: Call) -> Response:
         cluster = build_example(command.operation.output_shape)["cluster"]
         return {"cluster": cluster | {"endpoint": "https://API.test"}}
+
+    def start_update(self, command: AwsCommand, call: Call) -> bool:
+        """Start an EKS update, and return whether it takes effect. ``FAKE_UPDATE`` is its end."""
+        if _get_update_scope(command) in self.updates:
+            fail(command, "ResourceInUseException", "An update is in progress")
+        result = call.settings.get("FAKE_UPDATE", "Successful")
+        self.updates[_get_update_scope(command)] = ["InProgress", result]
+        return result == "Successful"
+
+    def _answer_update(self, command: AwsCommand, call: Call) -> Response:
+        self.start_update(command, call)
+        return STARTED_UPDATE
+
+    eks_update_cluster_config = eks_update_cluster_version = eks_update_addon = _answer_update
+    eks_update_nodegroup_config = eks_update_nodegroup_version = _answer_update
+
+    def eks_describe_update(self, command: AwsCommand, call: Call) -> Response:
+        """Only this lets time pass. A waiter on the resource returns before the update starts."""
+        scope = _get_update_scope(command)
+        if scope in self.updates:
+            self._update_states[scope] = self.updates[scope].pop(0)
+            if not self.updates[scope]:
+                del self.updates[scope]
+        if scope not in self._update_states or command.get("update-id") != _UPDATE_ID:
+            fail(command, "ResourceNotFoundException", "No update found")
+        state = self._update_states[scope]
+        errors = [{"errorCode": "InsufficientFreeAddresses"}] if state == "Failed" else []
+        return {"update": {"status": state, "errors": errors}}
 
     def ssm_get_parameter(self, command: AwsCommand, call: Call) -> Response:
         name, release = command.get("name"), call.settings.get("FAKE_AMI_RELEASE", "v20260101")

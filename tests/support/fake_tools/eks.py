@@ -8,7 +8,7 @@ from ipaddress import ip_address, ip_network
 from typing import Any
 
 from tests.support.fake_tools.access_account import CLUSTER_ADMIN, FakeAccessEntries
-from tests.support.fake_tools.aws import Response, fail
+from tests.support.fake_tools.aws import STARTED_UPDATE, Response, fail
 from tests.support.fake_tools.aws_cli import AwsCommand
 from tests.support.fake_tools.call import Call, ToolError
 from tests.support.fake_tools.node_groups import FakeNodeGroups, NodeGroup
@@ -28,7 +28,6 @@ class Cluster:
     is_private: bool = True
     allowlist: list[str] = field(default_factory=lambda: ["0.0.0.0/0"], compare=False)
     is_protected: bool = False
-    is_updating: bool = field(default=False, compare=False)
     has_nodes: bool = False
     key: str = ""
     log_retention: int | None = None
@@ -87,7 +86,7 @@ class FakeEks(FakeAccessEntries, FakeNodeGroups):
         cluster = self._get_cluster(command)
         found = super().eks_describe_cluster(command, call)["cluster"] | {
             "name": cluster.name,
-            "status": "UPDATING" if cluster.is_updating else "ACTIVE",
+            "status": "ACTIVE",
             "deletionProtection": cluster.is_protected,
             "certificateAuthority": {"data": "Q0E="},
             "encryptionConfig": [{"provider": {"keyArn": cluster.key}}] if cluster.key else None,
@@ -104,20 +103,19 @@ class FakeEks(FakeAccessEntries, FakeNodeGroups):
         self.log_in(call, command.get("kubeconfig"))
 
     def eks_wait_cluster_active(self, command: AwsCommand, call: Call) -> None:
-        self._get_cluster(command).is_updating = False
+        self._get_cluster(command)
 
     def eks_update_cluster_config(self, command: AwsCommand, call: Call) -> Response:
         cluster = self._get_cluster(command)
-        if cluster.is_updating:
-            fail(command, "ResourceInUseException", "Cluster has an update in progress")
+        if not self.start_update(command, call):
+            return STARTED_UPDATE
         if access := dict(
             re.findall(r"endpoint(\w+)Access=(\w+)", command.get("resources-vpc-config"))
         ):
             self.set_endpoints(access.get("Public"), access.get("Private"))
-        cluster.is_updating = True
         if command.options.keys() & {"deletion-protection", "no-deletion-protection"}:
             cluster.is_protected = "deletion-protection" in command.options
-        return {"update": {"id": "1"}}
+        return STARTED_UPDATE
 
     def set_endpoints(self, public: str | None, private: str | None) -> None:
         """Each is ``true``, ``false``, or None to keep it."""
@@ -126,10 +124,6 @@ class FakeEks(FakeAccessEntries, FakeNodeGroups):
         if not (is_public or is_private):
             raise ToolError("Error: Kubernetes API access must have one of public or private")
         self.cluster.is_public, self.cluster.is_private = is_public, is_private
-
-    def eks_describe_update(self, command: AwsCommand, call: Call) -> Response:
-        self.eks_wait_cluster_active(command, call)
-        return {"update": {"status": "Successful"}}
 
     def eks_create_access_entry(self, command: AwsCommand, call: Call) -> None:
         self._get_cluster(command)
@@ -188,8 +182,10 @@ class FakeEks(FakeAccessEntries, FakeNodeGroups):
 
     def eks_update_nodegroup_config(self, command: AwsCommand, call: Call) -> Response:
         sizes = dict(re.findall(r"(\w+)Size=(\w+)", command.get("scaling-config")))
-        self._get_node_group(command).resize(*map(sizes.get, ("min", "desired", "max")))
-        return {"update": {"id": "1"}}
+        group = self._get_node_group(command)
+        if self.start_update(command, call):
+            group.resize(*map(sizes.get, ("min", "desired", "max")))
+        return STARTED_UPDATE
 
     # Logs
 

@@ -146,6 +146,8 @@ class FakeEksctl:
         name, vpc = config["metadata"]["name"], config["vpc"]
         if "privateCluster" in config and "clusterEndpoints" in vpc:
             raise ToolError("Error: vpc.clusterEndpoints cannot be set for a fully-private cluster")
+        if not config.get("secretsEncryption", {"keyARN": "arn:"})["keyARN"].startswith("arn:"):
+            raise ToolError("Error: invalid ARN in secretsEncryption.keyARN")
         stack = f"eksctl-{name}-cluster"
         outputs = {key: {"Export": {"Name": f"{stack}::{key}"}} for key in STACK_EXPORTS}
         self._reach("cluster stack", self._create_stack(stack, outputs))
@@ -269,7 +271,7 @@ class FakeEksctl:
 
     def utils_enable_secrets_encryption(self, config: Config, flags: Flags) -> None:
         cluster = self._account.require_api()  # it rewrites the existing Secrets
-        if cluster.is_updating:
+        if self._account.updates:
             raise ToolError("Error: ResourceInUseException: Cluster has an update in progress")
         if not flags["--key-arn"][0].startswith("arn:"):
             raise ToolError("Error: invalid ARN in secretsEncryption.keyARN")

@@ -22,7 +22,7 @@ COMMAND_FLAGS = {
     "apply": "-f,--filename= --server-side --force-conflicts",
     "config current-context": "",
     "config use-context": "",
-    "config view": "--minify -o,--output=",
+    "config view": "--minify --raw -o,--output=",
     "create secret generic": "--from-file= --from-literal=",
     "create namespace": "--save-config",
     "create": "-f,--filename=",
@@ -211,6 +211,7 @@ def _answer(line: str, call: Call) -> str:
         "version *": f"Client Version: {version['clientVersion']['gitVersion']}\n"
         "Kustomize Version: v5.7.1",
         "config current-context": "test",
+        "config view *current-context} *": f"test {settings['FAKE_SERVER']} Q0E=",
         "*clusters?0?.name}": settings["FAKE_CLUSTER"],
         "*cluster.server}": settings["FAKE_SERVER"],
         "*openid-configuration": '{"issuer":"https://issuer.test/id","jwks_uri":"https://other"}',

@@ -107,7 +107,7 @@ class EksCluster:
             case ["kubectl", "--kubeconfig", file, *rest]:
                 require(file == self.kubeconfig, "kubectl may point to another cluster")
                 return self._call_kubectl(rest)
-            case ["kubectl", "get", *_]:
+            case ["kubectl", "get", *_] | ["kubectl", "config", "view", *_]:
                 return None
             case ["kubectl", "drain", "-l", "eks.amazonaws.com/compute-type=fargate", *_]:
                 require(self.is_current_context, "kubectl may point to another cluster")

@@ -159,6 +159,7 @@ class FakeEndpoints(FakeAws):
         if self.is_private:
             fail(command, "InvalidParameterException", "Cluster is already at the desired state")
         self.is_private = True
+        return super().eks_update_cluster_config(command, call)
 
     def ec2_authorize_security_group_ingress(self, command, call):
         version, cidr, description = re.findall(

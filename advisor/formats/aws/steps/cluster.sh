@@ -28,7 +28,7 @@ export_own_kubeconfig() {
 }
 
 # read_kubeconfig JSONPATH OPTION...
-read_kubeconfig() { kubectl config view --raw -o "jsonpath=$1" "${@:2}"; }
+read_kubeconfig() { kubectl config view --raw=true -o "jsonpath=$1" "${@:2}"; }
 
 # find_context ARN: prints a context of that cluster, at best the current one or the one named ARN.
 find_context() {

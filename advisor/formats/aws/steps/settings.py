@@ -15,8 +15,11 @@ from advisor.formats.aws.writing.features import (
 )
 from advisor.formats.exporting.cluster_steps.common import call_aws
 from advisor.formats.exporting.history import History
+from advisor.formats.exporting.shell import format_command
+from advisor.formats.steps.blocks import list_definitions
 from advisor.formats.steps.calls import Call, call_function
-from advisor.formats.steps.step import Consent, Once, Prose, Step
+from advisor.formats.steps.lines import Command
+from advisor.formats.steps.step import Consent, Once, Procedure, Prose, Step
 from advisor.model.design import Design
 from advisor.text import pluralize
 
@@ -138,3 +141,24 @@ def update_log_retention(design: Design, history: History) -> Iterator[Step]:
             put if days else "aws logs delete-retention-policy",
             once=Once("log retention", days),
         )
+
+
+def list_unprotect_commands(design: Design) -> list[str]:
+    """Return the commands that disable deletion protection, if the design enables it.
+
+    After a failed creation, the cluster may be missing or not yet protected.
+    """
+    if not design.control_plane.deletion_protection:
+        return []
+    start, wait = update_cluster_config(design, "--no-deletion-protection")
+    where = format_command("--region", design.placement.region, "--name", design.name)
+    lookup = f"aws eks describe-cluster {where} --query cluster.deletionProtection --output text"
+    command = Command(
+        f"if answer=$({lookup} 2>&1); then\n"
+        "  if [[ $answer == *True* ]]; then\n"
+        f"    {start.format()} &&\n"
+        f"      {wait.format()}\n"
+        "  fi\n"
+        'elif [[ $answer != *NotFound* ]]; then echo "$answer" >&2; false; fi'
+    )
+    return [*list_definitions(Procedure(), [wait]), command]

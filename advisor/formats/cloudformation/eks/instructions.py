@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
+from advisor.formats.aws.steps.settings import list_unprotect_commands
 from advisor.formats.aws.writing.access_entries import describe_listed_roles
 from advisor.formats.aws.writing.addons.in_cluster import (
     describe_eks_deployment,
@@ -13,7 +14,6 @@ from advisor.formats.aws.writing.addons.in_cluster import (
 )
 from advisor.formats.aws.writing.addons.installation import (
     format_kubeconfig_command,
-    list_unprotect_commands,
 )
 from advisor.formats.aws.writing.features import get_control_plane_log_group, list_node_group_pools
 from advisor.formats.aws.writing.network.api_access import describe_disconnection

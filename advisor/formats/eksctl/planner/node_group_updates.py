@@ -13,6 +13,7 @@ from typing import Any, Final
 from advisor.formats.aws.writing.nodes.pools import EKS_TAINT_EFFECTS
 from advisor.formats.eksctl.planner.configured_groups import ConfiguredGroup, Sizes, format_scalar
 from advisor.formats.eksctl.planner.running_cluster import NODE_GROUPS, RunningCluster
+from advisor.formats.exporting.cluster_steps.capacity import CAPACITY
 from advisor.formats.exporting.history import NODE_GROUP, History
 from advisor.formats.reader_context import get_nested_list, list_nested_mappings
 from advisor.formats.steps.calls import Call, call_function, expand_variable
@@ -93,7 +94,7 @@ class GroupUpdate:
 
     def _call_update(self, option: str, value: Any) -> Call:
         words = (self._group.name, option, json.dumps(value, default=str))
-        return call_function(NODE_GROUPS, "update_node_group", *words)
+        return call_function(CAPACITY, "update_node_group", *words)
 
     def _remove_label(self, key: str) -> Call:
         return call_function(NODE_GROUPS, "remove_node_label", self._group.name, json.dumps(key))

@@ -522,7 +522,11 @@ def test_groups_beside_auto_mode_come_in_a_second_file() -> None:
     assert len(groups(second)) == 3
     assert {"vpc-cni", "coredns", "kube-proxy"} <= addon_names(second)
     steps = [x for x in commands("eks-standard", changes) if "eksctl create" in x]
-    assert [step.split()[2] for step in steps] == ["cluster", "addon", "nodegroup"]
+    assert [step.partition("eksctl create")[2].split()[0] for step in steps] == [
+        "cluster",
+        "addon",
+        "nodegroup",
+    ]
 
 
 def test_further_pools_of_auto_mode_are_manifests() -> None:
@@ -625,8 +629,8 @@ def test_controllers_have_credentials_by_one_way_only() -> None:
 
 def test_commands_of_the_presets_are_in_order() -> None:
     steps = commands("eks-standard")
-    create = "eksctl create cluster -f eks-standard.yaml"
-    order = ["./prepare.sh", create, "--deletion-protection", "./addons/install.sh", "./smoke.sh"]
+    create = ["cat eks-standard.yaml", "$(add_secrets_key", "eksctl create cluster -f -"]
+    order = ["./prepare.sh", *create, "--deletion-protection", "./addons/install.sh", "./smoke.sh"]
     places = [next(i for i, step in enumerate(steps) if word in step) for word in order]
     assert places == sorted(places)
 
@@ -635,7 +639,7 @@ def test_machines_without_egress_wait_for_the_endpoint_of_their_credentials() ->
     steps = commands("eks-private")
     assert any(step.endswith("eksctl create cluster -f - --without-nodegroup") for step in steps)
     endpoints = next(i for i, step in enumerate(steps) if "eks-private-endpoints.yaml" in step)
-    assert steps[endpoints + 1].startswith("aws eks update-kubeconfig ")
+    assert steps[endpoints + 1].startswith("select_context aws eks update-kubeconfig ")
     assert steps[endpoints + 3].startswith("eksctl create nodegroup -f eks-private.yaml ")
     by_machine = commands("eks-private", {"identity.pod_identity": False})
     assert any(step.endswith("eksctl create cluster -f -") for step in by_machine)

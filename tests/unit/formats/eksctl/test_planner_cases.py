@@ -175,8 +175,14 @@ def test_deletion_protection_is_removed_only_if_the_cluster_has_it():
     before, after = (state({"control_plane.deletion_protection": on}) for on in (True, False))
     assert show_plan(before, after).updates == [
         "unless has_cluster_value 'cluster.deletionProtection || `false`' False",
-        f"aws eks update-cluster-config {REGION} --name shop --no-deletion-protection",
-        f"aws eks wait cluster-active {REGION} --name shop",
+        (
+            f"update=$(aws eks update-cluster-config {REGION} --name shop --no-deletion-protection "
+            "--query update.id --output text)"
+        ),
+        (
+            f"wait_for_success update.status aws eks describe-update {REGION} --name shop "
+            '--update-id "$update"'
+        ),
     ]
 
 

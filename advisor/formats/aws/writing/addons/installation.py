@@ -11,7 +11,6 @@ from advisor.addons.addon import Installation
 from advisor.addons.capacity import list_static_pools
 from advisor.addons.target import Credentials, Distribution, Target
 from advisor.catalog import Catalog
-from advisor.formats.aws.steps.cluster import update_cluster_config
 from advisor.formats.aws.writing.features import get_kubernetes_minor, uses_external_dns_addon
 from advisor.formats.aws.writing.nodes.auto_mode import list_node_pool_names
 from advisor.formats.aws.writing.resource_selection import needs_interruption_queue
@@ -23,9 +22,6 @@ from advisor.formats.exporting.bundle_model.placeholders import mark_missing_ans
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.placeholder_pods import describe_placeholder_pods
 from advisor.formats.exporting.shell import format_command
-from advisor.formats.steps.blocks import list_definitions
-from advisor.formats.steps.lines import Command
-from advisor.formats.steps.step import Procedure
 from advisor.model.design import Design
 from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import Cni
@@ -124,27 +120,6 @@ def format_kubeconfig_command(design: Design) -> str:
     return format_command(
         "aws", "eks", "update-kubeconfig", "--region", region, "--name", design.name
     )
-
-
-def list_unprotect_commands(design: Design) -> list[str]:
-    """Return the commands that disable deletion protection, if the design enables it.
-
-    After a failed creation, the cluster may be missing or not yet protected.
-    """
-    if not design.control_plane.deletion_protection:
-        return []
-    start, wait = update_cluster_config(design, "--no-deletion-protection")
-    where = format_command("--region", design.placement.region, "--name", design.name)
-    lookup = f"aws eks describe-cluster {where} --query cluster.deletionProtection --output text"
-    command = Command(
-        f"if answer=$({lookup} 2>&1); then\n"
-        "  if [[ $answer == *True* ]]; then\n"
-        f"    {start.format()} &&\n"
-        f"      {wait.format()}\n"
-        "  fi\n"
-        'elif [[ $answer != *NotFound* ]]; then echo "$answer" >&2; false; fi'
-    )
-    return [*list_definitions(Procedure(), [wait]), command]
 
 
 def build_eks_guard(design: Design) -> ContextGuard:
