@@ -122,7 +122,7 @@ checks:
   K8S-025:
     title: Ingresses of one group have conflicting settings
     severity: error
-    why: The group shares one ALB. A conflict stops every change to all of its Ingresses.
+    why: The group shares one ALB. A conflict stops every change to all of its Ingresses. If one Ingress redirects to HTTPS, the HTTP rules of all are dropped.
     sources: [alb]
   K8S-026:
     title: Ingress has a path or a backend that cannot be routed

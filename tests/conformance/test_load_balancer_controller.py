@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from pathlib import Path
@@ -115,6 +116,46 @@ def test_without_a_domain_any_host_gets_the_application_over_http(
         listeners = cluster.describe_load_balancers()[GATEWAY].listeners
     assert pods.registered
     assert listeners == {80: Listener("HTTP", tls_policy=None, redirect=None, targets={"": pods})}
+
+
+def install_earlier_placeholder(cluster: ControllerCluster) -> None:
+    """Install the folder with the default backend that the placeholder Ingress used to have."""
+    file = cluster.locate_folder() / "addons/manifests.yaml"
+    current = file.read_text()
+    backend = "  defaultBackend: {service: {name: not-found, port: {name: use-annotation}}}\n"
+    earlier, count = re.subn(r"  rules:\n +- host: unused.invalid\n(    .*\n)+", backend, current)
+    assert count == 1
+    file.write_text(earlier)
+    cluster.install()
+    file.write_text(current)
+
+
+@pytest.mark.parametrize("case", DEFAULTS)
+def test_the_shared_alb_serves_a_default_backend_but_no_http_only_ingress(
+    case: str, tmp_path: Path
+) -> None:
+    design = apply_decision(propose(case), "ingress", "alb")
+    names = ("shop", "orders-http-only", "store-default-backend")
+    manifests = [APPLICATIONS / f"{name}.yaml" for name in names]
+    with run_controller_cluster(tmp_path, design) as cluster:
+        install_earlier_placeholder(cluster)
+        (alb,) = cluster.list_load_balancer_arns()
+        cluster.install()
+        for manifest in manifests:
+            cluster.apply_as(EDITOR, manifest)
+        cluster.wait_for_targets(STORE)
+        assert alb in cluster.list_load_balancer_arns()
+        assert cluster.describe_load_balancers()["shared"].listeners == {
+            80: Listener("HTTP", tls_policy=None, redirect="HTTPS:443", targets={}),
+            443: Listener("HTTPS", TLS_POLICY, None, {"": cluster.find_targets(STORE, "ip")}),
+        }
+        (error,) = api.check(api.load(cluster.locate_folder(), manifests=manifests)).errors
+        assert (error.rule, error.path.partition(".")[0]) == ("K8S-025", f"Ingress[{ORDERS}]")
+
+        remedy = 'alb.ingress.kubernetes.io/listen-ports=[{"HTTPS": 443}]'
+        orders = ["--namespace=shop", "ingress/orders"]
+        cluster.run_tool("kubectl", ["annotate", *orders, "--overwrite", remedy])
+        cluster.wait_for_targets(STORE, ORDERS)
 
 
 def test_only_the_ingress_is_internet_facing(deployed: Deployed) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator
 from typing import Final
 
@@ -23,6 +22,7 @@ from advisor.formats.objects.load_balancing import (
 )
 from advisor.in_cluster.checks.annotations import check_annotations, read_listeners, split_list
 from advisor.in_cluster.checks.backends import check_alb_backends
+from advisor.in_cluster.checks.ingress_groups import check_groups
 from advisor.in_cluster.checks.schemes import check_proxy_schemes, check_scheme
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.load_balancers import (
@@ -37,10 +37,6 @@ from advisor.in_cluster.software import INGRESS_NGINX, LOAD_BALANCER_CONTROLLER
 from advisor.in_cluster.target_types import find_target_type
 from advisor.model.design import is_imported
 
-_EXCLUSIVE_IN_GROUP: Final = (
-    "scheme", "load-balancer-name", "ip-address-type", "subnets", "security-groups",
-    "wafv2-acl-arn", "ssl-redirect",
-)  # fmt: skip
 _ROLE_TAGS: Final = {
     "internet-facing": "kubernetes.io/role/elb",
     "internal": "kubernetes.io/role/internal-elb",
@@ -69,7 +65,7 @@ def check_load_balancing(cluster: JoinedCluster) -> Iterator[Problem]:
         else:
             yield from _check_service(cluster, balancer)
             yield from _check_alpn(balancer)
-    yield from _check_groups(balancers)
+    yield from check_groups(cluster, balancers)
     served = {each.source for each in balancers}
     for ingress in cluster.list_exact("Ingress"):
         if ingress not in served:
@@ -398,32 +394,3 @@ def _check_alpn(balancer: LoadBalancer) -> Iterator[Problem]:
             field = annotation_path(balancer.get_key("alpn-policy" if policy else "ssl-cert"))
             yield report("K8S-037", balancer.source, field, fault, remedy)
             return
-
-
-def _check_groups(balancers: list[LoadBalancer]) -> Iterator[Problem]:
-    groups: dict[str, list[LoadBalancer]] = defaultdict(list)
-    for balancer in balancers:
-        if balancer.group and not is_unknown(balancer.group) and balancer.parameters == {}:
-            groups[balancer.group].append(balancer)
-    for group, members in groups.items():
-        for name in _EXCLUSIVE_IN_GROUP:
-            stated = [
-                e
-                for e in members
-                if e.get_annotation(name) and not is_unknown(e.get_annotation(name))
-            ]
-            for member in stated[1:]:
-                first, own = stated[0].get_annotation(name), member.get_annotation(name)
-                # Two files with the same object are variants for different environments.
-                is_variant = member.source.qualified_name == stated[0].source.qualified_name
-                if sorted(split_list(first)) != sorted(split_list(own)) and not is_variant:
-                    yield report(
-                        "K8S-025",
-                        member.source,
-                        annotation_path(member.get_key(name)),
-                        f"sets {name} to {quote(own)}, but {stated[0].source.label} in the same "
-                        f"group {quote(group)} sets {quote(first)}.",
-                        "Use the same value in the whole group, or different groups.",
-                        is_proven=member.source.is_applied and stated[0].source.is_applied,
-                    )
-                    break

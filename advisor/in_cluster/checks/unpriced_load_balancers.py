@@ -5,6 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from advisor.formats.objects.inventory import KubernetesObject
+from advisor.in_cluster.checks.ingress_groups import (
+    find_redirect_port,
+    format_https_ports,
+    is_http_only,
+)
 from advisor.in_cluster.cluster import JoinedCluster
 from advisor.in_cluster.load_balancers import LoadBalancer, list_load_balancers
 from advisor.in_cluster.problems import Problem, report
@@ -51,5 +56,9 @@ def _describe_reuse(balancer: LoadBalancer, exported: Sequence[LoadBalancer]) ->
         if other.source.kind == "Gateway":
             return f"Attach its routes to {other.source.label} instead"
         name = other.source.get_text("spec", "ingressClassName")
-        return f"Set `spec.ingressClassName: {name}` to share the exported {other.scheme} ALB"
+        edits = f"`spec.ingressClassName: {name}`"
+        port = find_redirect_port(other)
+        if port and is_http_only(balancer._replace(parameters=other.parameters)):
+            edits += f" and {format_https_ports(balancer, port)}"
+        return f"Set {edits} to share the exported {other.scheme} ALB"
     return ""

@@ -53,9 +53,17 @@ after:
           alb.ingress.kubernetes.io/wafv2-acl-arn: ${WEB_ACL_ARN}
     spec:
       ingressClassName: "{{ alb.class }}"
-      defaultBackend:
-        service:
-          name: not-found
-          port: {name: use-annotation}
+      # A group can have only one default backend, which is left to the applications. Without one,
+      # the ALB answers with 404.
+      rules:
+        - host: unused.invalid
+          http:
+            paths:
+              - path: /
+                pathType: Exact
+                backend:
+                  service:
+                    name: not-found
+                    port: {name: use-annotation}
 finish:
   - [wait, "--for=jsonpath={.status.loadBalancer.ingress}", "ingress/{{ alb.ingress }}"]

@@ -105,6 +105,11 @@ class ControllerCluster(ScriptCluster):
         """Return what the controller has built so far."""
         return describe_load_balancers(self._account)
 
+    def list_load_balancer_arns(self) -> set[str]:
+        """Return the ARNs, which change when a load balancer is replaced."""
+        balancers = self._account.elb.describe_load_balancers()["LoadBalancers"]
+        return {each["LoadBalancerArn"] for each in balancers}
+
     def find_targets(self, service: str, target_type: str) -> Targets:
         """Return the pods of a Service, or for instance targets the nodes."""
         if target_type == "instance":

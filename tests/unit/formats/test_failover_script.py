@@ -118,6 +118,14 @@ def test_nothing_changes_without_the_name_of_the_standby(tmp_path: Path, typed: 
     assert (run.code, list_changes(run), "Cancelled" in run.output) == (1, [], True)
 
 
+def test_the_host_of_the_placeholder_ingress_is_not_expected_to_move(tmp_path: Path) -> None:
+    regions = prepare_standby(tmp_path)
+    hosts = {"placeholder": "unused.invalid", "blog": "blog.acme.test"}
+    regions.clusters[STANDBY].objects += [build_http_route(*each) for each in hosts.items()]
+    output = fail_over(regions, typed="").output
+    assert [host for host in hosts.values() if f"{host} will not" in output] == ["blog.acme.test"]
+
+
 FAILURES = [
     ("describe-alarms", "Nothing was changed"),
     ("get httproutes", "Nothing was changed"),

@@ -32,7 +32,7 @@ find_hosts() {
     while read -r name namespace hosts; do
       if grep -qxF "$name $namespace SECONDARY" <<<"$secondary"; then
         HOSTS+=" $hosts"
-      elif [ -n "$hosts" ]; then
+      elif [ -n "$hosts" ] && [ "$hosts" != unused.invalid ]; then # not our placeholder Ingress
         warn "$hosts will not move, because ${namespace#/}/$name lacks the routing annotations."
       fi
     done <<<"$objects"
