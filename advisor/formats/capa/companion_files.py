@@ -8,6 +8,8 @@ from typing import Any, Final
 
 from advisor.formats.aws.writing.iam_policies import (
     build_allow_statement,
+    build_ipv6_cni_policy,
+    set_partition,
 )
 from advisor.formats.aws.writing.nodes.karpenter import (
     DISCOVERY_TAG,
@@ -33,32 +35,13 @@ from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.storage_class import build_storage_class
 from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.sections.infrastructure import NodePool
+from advisor.model.values.arns import get_aws_partition
 from advisor.plan.layout import pool_zones
 from advisor.plan.provisioning import vpc_exists
 
 ETCD_IMAGE: Final = "quay.io/coreos/etcd"
 _COPY_IMAGE: Final = "public.ecr.aws/aws-cli/aws-cli:latest"
 _PKI: Final = "/etc/kubernetes/pki/etcd"
-
-_IPV6_STATEMENTS: Final = [
-    {
-        "Effect": "Allow",
-        "Action": [
-            "ec2:AssignIpv6Addresses",
-            "ec2:DescribeInstances",
-            "ec2:DescribeTags",
-            "ec2:DescribeNetworkInterfaces",
-            "ec2:DescribeInstanceTypes",
-        ],
-        "Resource": ["*"],
-    },
-    {
-        "Effect": "Allow",
-        "Action": ["ec2:CreateTags"],
-        "Resource": ["arn:aws:ec2:*:*:network-interface/*"],
-    },
-]
-"""Permissions that the Amazon VPC CNI needs for IPv6 beyond its AWS managed policy."""
 
 
 def build_companion_documents(draft: CapaDraft) -> dict[str, Documents]:
@@ -86,7 +69,7 @@ def build_iam_configuration(draft: CapaDraft) -> dict[str, Any]:
 
 def _build_eks_iam_spec(draft: CapaDraft) -> dict[str, Any]:
     fargate = bool(build_fargate_profiles(draft.eks))
-    more = {"extraStatements": _IPV6_STATEMENTS} if uses_ipv6(draft.design) else {}
+    more = {"extraStatements": _build_ipv6_statements(draft)} if uses_ipv6(draft.design) else {}
     return drop_none_values(
         {
             "nodes": more or None,
@@ -98,6 +81,16 @@ def _build_eks_iam_spec(draft: CapaDraft) -> dict[str, Any]:
             ),
         }
     )
+
+
+def _build_ipv6_statements(draft: CapaDraft) -> list[dict[str, Any]]:
+    """Build the IPv6 policy of the VPC CNI. clusterawsadm takes resources only as a list."""
+    partition = get_aws_partition(draft.design.placement.region)
+    statements: list[dict[str, Any]] = set_partition(build_ipv6_cni_policy(), partition)
+    for statement in statements:
+        if isinstance(statement["Resource"], str):
+            statement["Resource"] = [statement["Resource"]]
+    return statements
 
 
 def _build_self_managed_iam_spec(draft: CapaDraft) -> dict[str, Any]:

@@ -6,7 +6,6 @@ The facts are from eksctl 0.230.0: ``pkg/actions/addon/create.go`` and
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, Final
 
@@ -20,6 +19,7 @@ from advisor.formats.aws.writing.features import list_node_group_pools
 from advisor.formats.aws.writing.iam_policies import (
     build_ipv6_cni_policy,
     build_policy_document,
+    set_partition,
 )
 from advisor.formats.aws.writing.stacks.intrinsics import build_cfn_resource, sub
 from advisor.formats.eksctl.capabilities import needs_oidc_provider
@@ -82,7 +82,7 @@ def build_addon_iam(draft: ExportDraft, name: str) -> dict[str, Any]:
     design = draft.design
     partition = get_aws_partition(design.placement.region)
     if name == "vpc-cni" and uses_ipv6(design):
-        statements = _set_partition(build_ipv6_cni_policy(), partition)
+        statements = set_partition(build_ipv6_cni_policy(), partition)
         reason = "eksctl's IPv6 policy lacks ec2:DescribeSecurityGroups, which the VPC CNI needs."
         policy = draft.with_comment(build_policy_document(statements), "", reason)
         if not design.identity.pod_identity:
@@ -100,7 +100,7 @@ def build_pod_identity_permissions(addon: Addon, design: Design) -> dict[str, An
     """Build the association of an EKS add-on, with the permissions that the catalog lists."""
     partition = get_aws_partition(design.placement.region)
     policies = [f"arn:{partition}:iam::aws:policy/{name}" for name in addon.managed_policies]
-    statements = _set_partition(build_addon_statements(addon, {}), partition)
+    statements = set_partition(build_addon_statements(addon, {}), partition)
     return drop_none_values(
         {
             "namespace": addon.namespace,
@@ -109,16 +109,6 @@ def build_pod_identity_permissions(addon: Addon, design: Design) -> dict[str, An
             "permissionPolicy": build_policy_document(statements) if statements else None,
         }
     )
-
-
-def _set_partition(value: Any, partition: str) -> Any:
-    if isinstance(value, Mapping):
-        if "Fn::Sub" in value:
-            return value["Fn::Sub"].replace("${AWS::Partition}", partition)
-        return {key: _set_partition(item, partition) for key, item in value.items()}
-    if isinstance(value, list | tuple):
-        return [_set_partition(item, partition) for item in value]
-    return value
 
 
 def build_node_group_iam(draft: ExportDraft) -> dict[str, Any] | None:

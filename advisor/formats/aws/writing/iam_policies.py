@@ -75,3 +75,14 @@ def build_ipv6_cni_policy() -> Statements:
             _prefix_actions("ec2", "AssignIpv6Addresses", "CreateTags"), interfaces
         ),
     )
+
+
+def set_partition(value: Any, partition: str) -> Any:
+    """Return policy statements with literal ARNs, for a file that is not a template."""
+    if isinstance(value, Mapping):
+        if "Fn::Sub" in value:
+            return value["Fn::Sub"].replace("${AWS::Partition}", partition)
+        return {key: set_partition(item, partition) for key, item in value.items()}
+    if isinstance(value, list | tuple):
+        return [set_partition(item, partition) for item in value]
+    return value

@@ -80,6 +80,10 @@ def test_an_update_of_the_cluster_waits_for_the_one_before() -> None:
     before = [previous for previous, each in pairs if "update-cluster-config" in each]
     assert len(before) == 2
     assert all(each.startswith("aws eks wait cluster-active ") for each in before)
+    after = [
+        each for start, each in pairwise(commands("eks-standard")) if "update-cluster" in start
+    ]
+    assert [each.split()[0] for each in after] == ["wait_for_success"] * 2
 
 
 # --- the whole file ------------------------------------------------------------------------------
@@ -485,7 +489,11 @@ def test_ipv6_needs_more_of_the_role_of_nodes() -> None:
     changes = {"network.ip_family": "ipv6", "network.service_cidr": None}
     (roles,) = further("iam", "eks-standard", changes)
     for role in (roles["spec"]["nodes"], roles["spec"]["eks"]["managedMachinePool"]):
-        assert "ec2:AssignIpv6Addresses" in role["extraStatements"][0]["Action"]
+        read, write = role["extraStatements"]
+        assert {"ec2:DescribeSubnets", "ec2:DescribeSecurityGroups"} <= set(read["Action"])
+        assert read["Resource"] == ["*"]
+        assert "ec2:AssignIpv6Addresses" in write["Action"]
+        assert write["Resource"] == ["arn:aws:ec2:*:*:network-interface/*"]
 
 
 # --- what cannot be made -------------------------------------------------------------------------
