@@ -283,6 +283,14 @@ class WorkloadKind(StrEnum):
     GPU_INFERENCE = "gpu-inference"
 
 
+class NodeVolume(StrEnum):
+    """A kind of volume whose data is lost with its node."""
+
+    HOST_PATH = "hostPath"
+    EMPTY_DIR = "emptyDir"
+    LOCAL = "local"
+
+
 class EvictionEffect(StrEnum):
     NONE = "none"
     RESTARTS = "restarts"

@@ -111,6 +111,10 @@ def _check_pods(
     if replicas == 1 and situation.shifted:
         impact = Impact(Outcome.DEGRADED, f"the only pod of {subject} stays in that AZ")
         return ServiceHealth(name, impact, unprotected=True)
+    if application.loses_data_with_node:
+        impact = Impact(Outcome.DOWN, f"{subject} loses its data with its node")
+        detail = "down until its data is restored, if that pod's node failed"
+        return ServiceHealth(name, impact, detail, unprotected=True)
     if blocker := situation.eviction_blocker or _find_volume_blocker(application, situation):
         outcome = Outcome.DOWN if replicas == 1 else Outcome.DEGRADED
         impact = Impact(outcome, f"lost pods of {subject} are not replaced")

@@ -317,8 +317,12 @@ def _describe_stranded(
 def _check_data(
     situation: Situation, applications: Sequence[tuple[ServiceHealth, ServiceHealth]]
 ) -> ServiceHealth | None:
-    """Return whether the data on EBS volumes is available, or None if there are no volumes."""
+    """Return whether the data on volumes is available, or None if there are no volumes."""
     cluster, failed = situation.cluster, situation.failure.zones
+    exposed = {app.name for app in cluster.applications if app.loses_data_with_node}
+    for health, _ in applications:
+        if health.name in exposed and health.unprotected and health.impact.outcome is Outcome.DOWN:
+            return health._replace(name=DATA)
     owners = {app.name for app in cluster.applications if app.zonal_volume}
     if not owners and not cluster.design.workload.stateful_gib:
         return None

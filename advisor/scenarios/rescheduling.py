@@ -134,7 +134,7 @@ def _reschedule(
     single = (
         each.shape.name
         for each in cluster.model.workloads
-        if each.replicas == 1 and each.shape.kind not in JOB_KINDS
+        if each.replicas == 1 and each.shape.kind not in JOB_KINDS and not each.shape.data_on_node
     )
     return Rescheduling(
         Method.SIMULATED,

@@ -12,6 +12,7 @@ from advisor.scheduling import PendingCause, PendingPods
 from advisor.scheduling.cluster import ZONE_LABELS
 
 _USUAL_ZONES: Final = 3
+_REPLICATE: Final = "replicate the data across three AZs, or use EFS"
 
 
 class UnprotectedWorkload(NamedTuple):
@@ -34,6 +35,8 @@ def explain_unprotected(
         return UnprotectedWorkload(name, "selects only one AZ", "let the pods use more AZs")
     if _trains_in_one_zone(application, cluster):
         return _explain_training(name, application.shape)
+    if application.loses_data_with_node:
+        return UnprotectedWorkload(name, "keeps its only copy of the data on its node", _REPLICATE)
     if not application.zonal_volume:
         if replicas > 1 or application.is_batch or name == CLUSTER_DNS:
             return None
@@ -54,7 +57,7 @@ def explain_unprotected(
         reason = "does not replicate its EBS volumes"
     else:
         reason = f"needs {application.quorum} of its {replicas} replicas"
-    return UnprotectedWorkload(name, reason, "replicate the data across three AZs, or use EFS")
+    return UnprotectedWorkload(name, reason, _REPLICATE)
 
 
 def explain_stranded(pods: PendingPods) -> UnprotectedWorkload | None:

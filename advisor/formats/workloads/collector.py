@@ -26,6 +26,7 @@ from advisor.formats.objects.fields import (
 from advisor.formats.objects.gitops import is_inactive_hook
 from advisor.formats.workloads.budgets import Budget, keeps_finished_pods, read_budget
 from advisor.formats.workloads.evictions import list_eviction_annotations, read_eviction_effect
+from advisor.formats.workloads.node_data import find_database_volume
 from advisor.formats.workloads.operators import list_operator_pods, probably_creates_pods
 from advisor.formats.workloads.pod_constraints import PodConstraints, read_constraints
 from advisor.formats.workloads.pod_requests import PodRequests, calculate_pod_requests, read_amounts
@@ -34,7 +35,7 @@ from advisor.model.gaps import Gap, GapKind
 from advisor.model.sections.shapes import JOB_KINDS
 from advisor.model.text import printable
 from advisor.model.values.storage_classes import CLASS_ANNOTATION, DEFAULT_CLASS_ANNOTATIONS
-from advisor.model.vocabulary import EvictionEffect
+from advisor.model.vocabulary import EvictionEffect, NodeVolume
 
 MAX_OBJECTS: Final = 1_000_000
 _MAX_SEPARATE_POD_OWNERS: Final = 30_000
@@ -70,6 +71,7 @@ class Claim(NamedTuple):
     storage_class: str | None = None
     """None for the default class, and empty for a volume without a class."""
     shared: bool = False
+    volume_name: str = ""
 
 
 @dataclass(slots=True)
@@ -92,6 +94,7 @@ class PodSource:
     """The templates of the generic ephemeral volumes."""
     empty_dir_size: Decimal = Decimal(0)
     """The total sizeLimit of the emptyDir volumes that are not in memory."""
+    database_volume: NodeVolume | None = None
 
 
 class Autoscaler(NamedTuple):
@@ -128,8 +131,10 @@ class ObjectCollector:
         self.claims: dict[ObjectKey, Claim] = {}
         self.provisioners: dict[str, str] = {}
         self.default_class: str | None = None
-        self.volume_sources: dict[str, set[bool]] = {}
-        """For each StorageClass, whether its listed PersistentVolumes are local."""
+        self.volume_sources: dict[str, set[NodeVolume | None]] = {}
+        """For each StorageClass, the kinds of its listed PersistentVolumes."""
+        self.volume_kinds: dict[str, NodeVolume | None] = {}
+        """The kind of each PersistentVolume; None if it is not on a node."""
         self.runtime_overheads: dict[str, dict[str, int]] = {}
         self.default_requests: dict[str, dict[str, int]] = {}
         self.inventory = InventoryBuilder(has_workload=True)
@@ -327,10 +332,12 @@ class ObjectCollector:
             self.default_class = key.name
         return self.provisioners[key.name]
 
-    def _add_volume(self, whole: Object, _: ObjectKey) -> None:
+    def _add_volume(self, whole: Object, key: ObjectKey) -> None:
         spec = as_mapping(whole.get("spec"))
         storage_class = as_text(spec.get("storageClassName"))
-        self.volume_sources.setdefault(storage_class, set()).add("local" in spec)
+        kind = next((each for each in NodeVolume if each in spec), None)
+        self.volume_sources.setdefault(storage_class, set()).add(kind)
+        self.volume_kinds[key.name] = kind
 
     def _add_runtime_class(self, whole: Object, key: ObjectKey) -> object:
         self.runtime_overheads[key.name] = read_amounts(get_mapping(whole, "overhead", "podFixed"))
@@ -379,6 +386,7 @@ def _read_pods(
     requests, eviction = calculate_pod_requests(spec), read_eviction_effect(key.kind, template, {})
     source = PodSource(key, replicas, labels, requests, constraints, eviction=eviction)
     source.eviction_annotations = list_eviction_annotations(template)
+    source.database_volume = find_database_volume(spec)
     for volume in get_mappings(spec, "volumes"):
         if claim := get_mapping(volume, "ephemeral", "volumeClaimTemplate"):
             source.ephemeral_claims += (_read_claim(claim),)
@@ -402,6 +410,7 @@ def _read_claim(whole: Object) -> Claim:
         size=parse_quantity(get_mapping(spec, "resources", "requests").get("storage") or 0),
         storage_class=None if storage_class is None else as_text(storage_class),
         shared=any(mode in _SHARED_ACCESS_MODES for mode in get_list(spec, "accessModes")),
+        volume_name=as_text(spec.get("volumeName")),
     )
 
 

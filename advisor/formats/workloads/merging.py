@@ -23,6 +23,8 @@ _HARDWARE_FIELDS: Final = (
     "gpu_memory_mib",
     "local_volumes",
     "local_volume_gib",
+    "host_path_volumes",
+    "data_on_node",
     "other_provisioners",
     "undefined_storage_classes",
     "unrequested_empty_dir_gib",

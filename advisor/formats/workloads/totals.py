@@ -202,8 +202,14 @@ class _JoinedObjects:
         # A new pod gets a new ephemeral volume in any AZ, but a local one only where disks are.
         bound = sum(b.is_zonal for _, b in lasting) + sum(b.takes_disk for _, b in ephemeral)
         is_unrequested = source.empty_dir_size > source.requests.ephemeral + _SPARE_DISK_GIB * GIB
+        claimed = (backing.node_volume for _, backing in lasting if backing.node_volume)
+        data_on_node = next(claimed, source.database_volume)
+        # The data of a DaemonSet is about its node, and that of a Job ends with the Job.
+        is_disposable = source.key.kind in {"DaemonSet", *JOB_KINDS}
         return {
             "volumes": bound,
+            "host_path_volumes": sum(b.is_zonal and b.is_host_path for _, b in lasting),
+            "data_on_node": None if is_disposable else data_on_node,
             "local_volumes": len(local_gib),
             "local_volume_gib": max(local_gib, default=0),
             "other_provisioners": sorted({each.other_provisioner for each in backings} - {""}),

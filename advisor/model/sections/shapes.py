@@ -7,7 +7,7 @@ from typing import Annotated, Final, Literal
 from pydantic import Field, StringConstraints
 
 from advisor.model.base import REGISTRY_HOST, Count, Section
-from advisor.model.vocabulary import EvictionEffect, TaintEffect
+from advisor.model.vocabulary import EvictionEffect, NodeVolume, TaintEffect
 
 MAX_SHAPES: Final = 2_000
 MAX_TEXT_LENGTH: Final = 320
@@ -119,6 +119,11 @@ class PodShape(Section):
     disk."""
     local_volume_gib: Count = 0
     """Size of the largest of these local volumes, in GiB."""
+    host_path_volumes: Count = 0
+    """How many of each pod's volumes are hostPath PersistentVolumes."""
+    data_on_node: NodeVolume | None = None
+    """The kind of volume on the node that holds a claim or a database of the pods. Not set if none
+    is known."""
     other_provisioners: tuple[_Text, ...] = ()
     """Provisioners of the pods' volumes other than those of EBS, such as topolvm.io."""
     undefined_storage_classes: tuple[_Text, ...] = ()
@@ -169,7 +174,7 @@ class PodShape(Section):
     @property
     def ebs_volumes(self) -> int:
         """The number of each pod's volumes that are not local."""
-        return max(0, self.volumes - self.local_volumes)
+        return max(0, self.volumes - self.local_volumes - self.host_path_volumes)
 
     @property
     def is_training(self) -> bool:
@@ -179,7 +184,7 @@ class PodShape(Section):
     @property
     def stateful(self) -> bool:
         """Whether an interruption of the pods' node puts data or a quorum at risk."""
-        return bool(self.volumes) or self.kind == "StatefulSet"
+        return bool(self.volumes or self.data_on_node) or self.kind == "StatefulSet"
 
 
 def has_only_totals(shapes: tuple[PodShape, ...]) -> bool:

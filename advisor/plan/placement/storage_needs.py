@@ -13,7 +13,7 @@ from advisor.model.queries.node_disks import LOCAL_PROVISIONERS, needs_manual_di
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.sections.shapes import PodShape
 from advisor.model.values.storage_classes import EFS_PROVISIONER
-from advisor.model.vocabulary import InstanceStore
+from advisor.model.vocabulary import InstanceStore, NodeVolume
 from advisor.plan.capacity.node_templates import build_node_templates
 from advisor.scheduling import NodeTemplate, PodSet, count_pods_per_node
 
@@ -27,6 +27,14 @@ def list_storage_needs(
 
 
 def _iter_volume_needs(shape: PodShape, design: Design) -> Iterator[OpenNeed]:
+    if shape.data_on_node in (NodeVolume.HOST_PATH, NodeVolume.EMPTY_DIR):
+        owner = "node" if shape.data_on_node is NodeVolume.HOST_PATH else "pod or node"
+        yield OpenNeed(
+            OpenNeedKind.UNMET,
+            "durable storage",
+            cause=f"the data in {shape.data_on_node} volumes is lost with their {owner}",
+            remedy="Use a PersistentVolumeClaim on EBS, unless the data can be rebuilt.",
+        )
     # The checks of the objects tell whether an imported cluster has the EFS CSI driver.
     may_have_efs = design.storage.efs or is_imported(design)
     for name in shape.undefined_storage_classes:

@@ -55,6 +55,11 @@ class ApplicationModel(NamedTuple):
         return self.shape is not None and self.shape.kind in JOB_KINDS
 
     @property
+    def loses_data_with_node(self) -> bool:
+        """Whether the only copy of its data is on the disk of one node."""
+        return self.replicas == 1 and self.shape is not None and bool(self.shape.data_on_node)
+
+    @property
     def may_have_standby(self) -> bool:
         """Whether two loaded pods may be a primary and a standby. Manifests do not show that."""
         return self.shape is not None and self.zonal_volume and self.replicas == 2
