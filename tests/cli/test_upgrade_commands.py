@@ -220,8 +220,8 @@ def test_karpenter_is_upgraded_only_after_its_cluster_is_selected_and_its_crds_a
     karpenter = "iam: {withOIDC: true}\nkarpenter: {version: 1.6.0}\n"
     Path("shop.yaml").write_text(EKSCTL % "shop" + karpenter, "utf-8")
     data = json.loads(run("upgrade", "shop.yaml", "--to", "1.35", "--format", "json").out)
-    select, *_, crds, chart = data["steps"][0]["commands"][0].split(" && ")
-    assert select.startswith("aws eks update-kubeconfig --name shop ")
+    select, *_, crds, chart = list_calls(data["steps"][0]["commands"])[0].split(" && ")
+    assert select.startswith("select_context aws eks update-kubeconfig --name shop ")
     assert crds.startswith("kubectl apply --server-side ")
     assert "--reset-then-reuse-values" in chart
 

@@ -97,7 +97,7 @@ def test_a_rolled_back_stack_can_be_deployed_again(tmp_path: Path) -> None:
     assert operator.create().code == 0
 
 
-@pytest.mark.parametrize("failure", ["create-vpc-endpoint", "enable-secrets-encryption"])
+@pytest.mark.parametrize("failure", ["create-vpc-endpoint", "--deletion-protection"])
 def test_a_partly_created_cluster_is_deleted(tmp_path: Path, failure: str) -> None:
     operator = Operator(tmp_path, "eks-standard", "eksctl")
     assert operator.create(FAKE_FAILURE=failure).code != 0

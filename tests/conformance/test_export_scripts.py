@@ -13,6 +13,8 @@ import yaml
 
 from advisor import presets
 from advisor.catalog import bundled
+from advisor.formats.steps.blocks import list_definitions
+from advisor.formats.steps.step import Procedure
 from advisor.formats.writing import export
 from advisor.upgrade.eks_commands import EksCommands
 from tests.conformance.test_eks_readmes import MIRROR, VPN
@@ -309,7 +311,8 @@ def test_the_karpenter_upgrade_applies_only_crds(folder: ExportedFolder, tmp_pat
     step = EksCommands("shop", ("--region", "eu-west-1")).upgrade_karpenter(
         "1.9.0", with_chart=True
     )
-    run = folder.run_shell(join_block(call.format() for call in step.calls), TMPDIR=str(tmp_path))
+    commands = [*list_definitions(Procedure(), step.calls), *(c.format() for c in step.calls)]
+    run = folder.run_shell(join_block(commands), TMPDIR=str(tmp_path))
     assert run.code == 0, run.output
     assert [crd["kind"] for crd in folder.toolbox.kubectl.objects] == ["CustomResourceDefinition"]
 

@@ -101,6 +101,8 @@ def test_terraform_scales_only_into_new_limits(changes, live, scaled_to):
         "list": 'aws_eks_node_group.workers["eu-central-1a"]',
         "show": '    node_group_name        = "web-1"\n    node_group_name_prefix = "web-"',
         "describe-nodegroup": str(live),
+        "update-nodegroup-config": "update-1",
+        "describe-update": "Successful",
     }
     commands = select_script(
         export_edits("eks-standard", "terraform", changes), "run_for_group", "tofu plan"

@@ -78,6 +78,8 @@ class FakeKubectl:
             raise ToolError(
                 "error: rollout status is only available for RollingUpdate strategy type"
             )
+        if command == "config view" and "--raw" in flags:  # the user's own kubeconfig is empty
+            return "test https://API.test Q0E=" if "--kubeconfig" in flags else ""
         if "--local" in flags:
             return _run_offline(call, flags)
         for file in flags.get("--filename", ()):
@@ -211,7 +213,6 @@ def _answer(line: str, call: Call) -> str:
         "version *": f"Client Version: {version['clientVersion']['gitVersion']}\n"
         "Kustomize Version: v5.7.1",
         "config current-context": "test",
-        "config view *current-context} *": f"test {settings['FAKE_SERVER']} Q0E=",
         "*clusters?0?.name}": settings["FAKE_CLUSTER"],
         "*cluster.server}": settings["FAKE_SERVER"],
         "*openid-configuration": '{"issuer":"https://issuer.test/id","jwks_uri":"https://other"}',

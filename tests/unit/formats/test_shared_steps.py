@@ -168,12 +168,13 @@ def test_the_script_of_a_standby_creates_or_resumes(tmp_path, lookup, variables,
     stubs = 'set_up() { echo noise; }; aws() { echo "$ERROR"; [[ -z $ERROR && $* == */dr/* ]]; }'
     (folder / "apply/library.sh").write_text(render_folder().library + stubs)
     (folder / "apply/steps.sh").write_text(f"CLUSTER=dr; cluster_exists() {{ {lookup}; }}")
-    (folder / "apply.sh").write_text('#!/bin/sh\necho "ran $*"; exit "${CODE:-0}"')
+    (folder / "apply.sh").write_text('#!/bin/sh\necho "$KUBECONFIG: ran $*"; exit "${CODE:-0}"')
     (folder / "apply.sh").chmod(0o755)
     (step,) = create_standbys(["us-west-2"], History())
     kubectl = 'kubectl() { echo "$*" >&2; echo primary; }'
-    done = run_call(step.calls[0], kubectl, tmp_path, **variables)
-    assert (re.findall("ran (.*)", done.stdout), done.returncode) == (arguments, code)
+    files = {"KUBECONFIG": "temporary", "USER_KUBECONFIG": "own"}
+    done = run_call(step.calls[0], kubectl, tmp_path, **files, **variables)
+    assert (re.findall("own: ran (.*)", done.stdout), done.returncode) == (arguments, code)
     assert ("use-context primary" in done.stderr) == bool(arguments)
 
 

@@ -29,7 +29,8 @@ def test_waiting_reports_how_an_update_ended(tmp_path, status, code):
     (tmp_path / "answers").write_text(f"update-1\nInProgress\n{status}\n", "utf-8")
     aws = f"exec 3<{tmp_path}/answers; aws() {{ read -r line <&3; echo $line; }}"
     done = paste(aws, EKS.upgrade_control_plane("1.35").calls)
-    assert (done.stdout, done.returncode) == (f"{status}\n", code)
+    lines = [f"Status of the update: {each}" for each in ("InProgress", status)]
+    assert (done.stdout.splitlines(), done.returncode) == (lines, code)
 
 
 def test_old_node_group_stays_if_the_new_one_cannot_be_created():
@@ -84,7 +85,7 @@ def test_old_node_group_is_drained_and_deleted_once_the_new_nodes_are_ready():
 
 def test_fargate_pods_are_evicted_only_in_the_upgraded_cluster():
     assert [call.format() for call in EKS.restart_fargate_pods().calls] == [
-        "aws eks update-kubeconfig --name shop --region eu-west-1",
+        "select_context aws eks update-kubeconfig --name shop --region eu-west-1",
         (
             "kubectl drain "
             "-l eks.amazonaws.com/compute-type=fargate --ignore-daemonsets --delete-emptydir-data"

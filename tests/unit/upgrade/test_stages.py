@@ -19,7 +19,7 @@ from advisor.upgrade.stages import (
     review_output,
 )
 from tests.support.tables import named_cases
-from tests.support.tool_models.bash import run_in_shell
+from tests.support.tool_models.bash import list_calls, run_in_shell
 
 LINE = "kops roll"
 ROLL = Step("Roll", [call_program("kops", "roll")], LINE)
@@ -109,5 +109,5 @@ def test_a_json_command_selects_the_cluster_that_it_changes():
     eks = EksCommands("shop", ())
     steps = [eks.upgrade_karpenter("1.8.0", with_chart=each) for each in (True, False)]
     commands = list_standalone_commands(Stage([*steps, eks.restart_fargate_pods()]), {})
-    starts = [each.line.partition(" && ")[0] for each in commands]
-    assert starts == ["aws eks update-kubeconfig --name shop"] * 3
+    starts = [line.partition(" && ")[0] for line in list_calls(each.line for each in commands)]
+    assert starts == ["select_context aws eks update-kubeconfig --name shop"] * 3
