@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Final
 
-from advisor.formats.exporting.cluster_steps.common import COMMON, call_aws
-from advisor.formats.steps.calls import Call, Word, call_function
+from advisor.formats.exporting.cluster_steps.common import COMMON, call_aws, wait_for_success
+from advisor.formats.steps.calls import Call, Word, call_function, expand_variable
 from advisor.formats.steps.library import Library
 from advisor.formats.steps.step import Step
 from advisor.model.design import Design
@@ -24,11 +25,31 @@ def call_eks(design: Design, command: str, *options: Word) -> Call:
     return call_aws(f"eks {command}", design.placement.region, *options)
 
 
+def update_cluster_config(design: Design, *options: Word) -> list[Call]:
+    """Return the calls that update the cluster, wait for the result and fail if the update does."""
+    name, output = ("--name", design.name), ("--query", "update.id", "--output", "text")
+    start = call_eks(design, "update-cluster-config", *name, *options, *output)
+    describe = call_eks(design, "describe-update", *name, "--update-id", expand_variable("update"))
+    return [replace(start, into="update"), wait_for_success("update.status", describe)]
+
+
 def log_in(design: Design) -> Call:
-    """Return the call that adds the cluster to the kubeconfig and selects it."""
+    """Return the call that writes the cluster's kubeconfig entry. It replaces an existing one."""
     return call_eks(design, "update-kubeconfig", "--name", design.name)
 
 
-def connect_to_cluster(*first: Call) -> Step:
-    """Return the step after which ``run_kubectl`` works. A folder passes ``log_in`` too."""
-    return Step("", [*first, call_function(EKS, "use_own_kubeconfig")], connects=True)
+def select_context(login: Call) -> Call:
+    """Return the call that selects the cluster in the user's kubeconfig, and keeps its entry."""
+    return call_function(EKS, "select_context", *login.words)
+
+
+def connect_to_cluster(login: Call | None = None) -> Step:
+    """Return the step after which ``run_kubectl`` works.
+
+    A folder passes ``log_in``, which also connects its other scripts and the user's own kubectl.
+    """
+    if login is None:
+        calls = [call_function(EKS, "use_own_kubeconfig")]
+    else:
+        calls = [select_context(login), call_function(EKS, "export_own_kubeconfig")]
+    return Step("", calls, connects=True)

@@ -22,7 +22,6 @@ from advisor.formats.exporting.bundle_model.placeholders import mark_missing_ans
 from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.placeholder_pods import describe_placeholder_pods
 from advisor.formats.exporting.shell import format_command
-from advisor.formats.steps.lines import Command
 from advisor.model.design import Design
 from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
 from advisor.model.vocabulary import Cni
@@ -121,24 +120,6 @@ def format_kubeconfig_command(design: Design) -> str:
     return format_command(
         "aws", "eks", "update-kubeconfig", "--region", region, "--name", design.name
     )
-
-
-def list_unprotect_commands(design: Design) -> list[str]:
-    """Return the commands that disable deletion protection, if the design enables it.
-
-    After a failed creation, the cluster may be missing or not yet protected.
-    """
-    where = format_command("--region", design.placement.region, "--name", design.name)
-    lookup = f"aws eks describe-cluster {where} --query cluster.deletionProtection --output text"
-    command = Command(
-        f"if answer=$({lookup} 2>&1); then\n"
-        "  if [[ $answer == *True* ]]; then\n"
-        f"    aws eks update-cluster-config {where} --no-deletion-protection &&\n"
-        f"      aws eks wait cluster-active {where}\n"
-        "  fi\n"
-        'elif [[ $answer != *NotFound* ]]; then echo "$answer" >&2; false; fi'
-    )
-    return [command] if design.control_plane.deletion_protection else []
 
 
 def build_eks_guard(design: Design) -> ContextGuard:
