@@ -3,6 +3,8 @@
 import pytest
 
 from tests.support.applied_folders import AppliedFolder
+from tests.support.fake_tools.aws import fail
+from tests.support.fake_tools.eks_account import FakeEksAccount
 from tests.support.field_edits import WORKERS, build_cluster
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs("kubectl")]
@@ -58,9 +60,11 @@ def test_a_failed_update_stops_the_run_and_is_tried_again(tmp_path, target, edit
     assert not folder.account.updates
 
 
-@pytest.mark.long
-def test_a_role_that_cannot_read_an_update_finishes_in_a_second_run(tmp_path):
-    folder = export_folder(tmp_path)
-    assert folder.run("./apply.sh --yes --create", FAKE_FAILURE="describe-update").code == 1
-    folder.apply(FAKE_FAILURE="describe-update")
-    assert folder.account.cluster.is_protected
+def test_a_role_that_cannot_read_an_update_waits_for_the_cluster(tmp_path, monkeypatch):
+    def deny(account, command, call):
+        fail(command, "AccessDeniedException", "not authorized to perform: eks:DescribeUpdate")
+
+    monkeypatch.setattr(FakeEksAccount, "eks_describe_update", deny)
+    run = export_folder(tmp_path).apply("--create")
+    assert "unknown whether update" in run.output
+    assert run.find("wait cluster-active")

@@ -25,12 +25,18 @@ def call_eks(design: Design, command: str, *options: Word) -> Call:
     return call_aws(f"eks {command}", design.placement.region, *options)
 
 
+def start_cluster_update(design: Design, *options: Word) -> Call:
+    """Return the call that starts an update of the cluster, and keeps its ID in a variable."""
+    output = ("--query", "update.id", "--output", "text")
+    start = call_eks(design, "update-cluster-config", "--name", design.name, *options, *output)
+    return replace(start, into="update")
+
+
 def update_cluster_config(design: Design, *options: Word) -> list[Call]:
-    """Return the calls that update the cluster, wait for the result and fail if the update does."""
-    name, output = ("--name", design.name), ("--query", "update.id", "--output", "text")
-    start = call_eks(design, "update-cluster-config", *name, *options, *output)
-    describe = call_eks(design, "describe-update", *name, "--update-id", expand_variable("update"))
-    return [replace(start, into="update"), wait_for_success("update.status", describe)]
+    """Return the calls with which a README updates the cluster, and waits for the result."""
+    start = start_cluster_update(design, *options)
+    update = ("--name", design.name, "--update-id", expand_variable(start.into))
+    return [start, wait_for_success("update.status", call_eks(design, "describe-update", *update))]
 
 
 def log_in(design: Design) -> Call:

@@ -6,18 +6,18 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Final, NamedTuple
 
-from advisor.formats.aws.steps.cluster import EKS, update_cluster_config
+from advisor.formats.aws.steps.cluster import EKS, start_cluster_update, update_cluster_config
 from advisor.formats.aws.writing.features import (
     TIERS,
     allows_hybrid_nodes,
     get_control_plane_log_group,
     get_control_plane_log_retention,
 )
-from advisor.formats.exporting.cluster_steps.common import call_aws
+from advisor.formats.exporting.cluster_steps.common import COMMON, call_aws
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.shell import format_command
 from advisor.formats.steps.blocks import list_definitions
-from advisor.formats.steps.calls import Call, call_function
+from advisor.formats.steps.calls import Call, call_function, expand_variable
 from advisor.formats.steps.lines import Command
 from advisor.formats.steps.step import Consent, Once, Procedure, Prose, Step
 from advisor.model.design import Design
@@ -85,7 +85,8 @@ def list_cluster_settings(design: Design) -> dict[str, ClusterSetting]:
 
 def set_cluster_setting(design: Design, setting: ClusterSetting, once: Once | None = None) -> Step:
     """Return the step for one setting. EKS rejects an update that changes nothing."""
-    calls = update_cluster_config(design, *setting.options)
+    start = start_cluster_update(design, *setting.options)
+    calls = [start, call_function(COMMON, "wait_for_eks_update", expand_variable(start.into))]
     check = call_function(EKS, "has_cluster_value", setting.query, setting.value)
     title = f"Set {setting.label}"
     return Step(title, calls, "aws eks update-cluster-config", check=check, once=once)

@@ -29,6 +29,17 @@ wait_for_success() {
 }
 
 # wait_for_eks_update ID [OPTION NAME]: the option names the node group or add-on of the update.
+# A role that may start an update but not read it can only wait for the resource.
 wait_for_eks_update() {
-  wait_for_success update.status run_aws eks describe-update --name "$CLUSTER" --update-id "$@"
+  local errors
+  { errors=$(wait_for_success update.status \
+    run_aws eks describe-update --name "$CLUSTER" --update-id "$@" 2>&1 >&3); } 3>&1 && return
+  [[ $errors == *'(AccessDeniedException)'* ]] || report_failure "$errors" || return
+  echo "Warning: without eks:DescribeUpdate, it is unknown whether update $1 succeeds." >&2
+  sleep 30 || return
+  case ${2:-} in
+    --nodegroup-name) run_aws eks wait nodegroup-active --cluster-name "$CLUSTER" "${@:2}" ;;
+    --addon-name) run_aws eks wait addon-active --cluster-name "$CLUSTER" "${@:2}" ;;
+    *) run_aws eks wait cluster-active --name "$CLUSTER" ;;
+  esac
 }

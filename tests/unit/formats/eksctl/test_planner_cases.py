@@ -179,10 +179,7 @@ def test_deletion_protection_is_removed_only_if_the_cluster_has_it():
             f"update=$(aws eks update-cluster-config {REGION} --name shop --no-deletion-protection "
             "--query update.id --output text)"
         ),
-        (
-            f"wait_for_success update.status aws eks describe-update {REGION} --name shop "
-            '--update-id "$update"'
-        ),
+        'wait_for_eks_update "$update"',
     ]
 
 
