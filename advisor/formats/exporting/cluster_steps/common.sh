@@ -33,7 +33,7 @@ wait_for_success() {
 wait_for_eks_update() {
   local errors
   { errors=$(wait_for_success update.status \
-    run_aws eks describe-update --name "$CLUSTER" --update-id "$@" 2>&1 >&3); } 3>&1 && return
+    run_aws eks describe-update --name "$CLUSTER" --update-id "$@" 2>&1 >&9); } 9>&1 && return
   [[ $errors == *'(AccessDeniedException)'* ]] || report_failure "$errors" || return
   echo "Warning: without eks:DescribeUpdate, it is unknown whether update $1 succeeds." >&2
   sleep 30 || return
