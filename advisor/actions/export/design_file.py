@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from advisor.actions.export_history.changes import describe_difference
+from advisor.actions.export_history.field_changes import describe_difference
 from advisor.actions.export_history.record import ExportRecord
 from advisor.actions.loading.folder_design import format_export_command
 from advisor.errors import AdvisorError, StorageError
@@ -50,7 +50,7 @@ class FolderEditsError(StorageError):
 
 @dataclass(frozen=True, slots=True)
 class DesignPlace:
-    """Where the exported design is kept."""
+    """Where the exported design is saved, and what is remembered of its earlier exports."""
 
     file: Path | None = None
     """None for a preset, an import or a design that was never saved."""
@@ -58,7 +58,7 @@ class DesignPlace:
     known: Design | None = None
     """The design as it was read from ``file``."""
     digest: str | None = None
-    """Of ``file`` at that time, if that is known."""
+    """The digest of ``file`` at that time, if that is known."""
     uncreated_folder: Path | None = None
     """The folder whose cluster was not created, as the user has just said."""
 
@@ -66,23 +66,26 @@ class DesignPlace:
         """Return whether the user has said that the cluster of ``folder`` was not created."""
         if self.is_in(folder):  # every export marks the folder's own design as created
             return design is not None and not cluster_exists(design)
-        said = self.uncreated_folder
-        return said is not None and said.resolve() == folder.resolve()
+        uncreated = self.uncreated_folder
+        return uncreated is not None and uncreated.resolve() == folder.resolve()
 
     def is_in(self, folder: Path) -> bool:
-        """Return whether it is the design of ``folder``."""
+        """Return whether the exported design is the design file of ``folder``."""
         return self.file is not None and self.file.resolve() == (folder / DESIGN_FILE).resolve()
 
     def read_last_export(self, folder: Path) -> str | None:
-        """Return the design file of ``folder`` as the design last met it, if that is known."""
+        """Return the text that ``remember`` last stored for ``folder``, if any."""
         return self._read_record().get(str(folder.resolve()))
 
     def is_copy_from(self, folder: Path) -> bool:
-        """Return whether it started as a copy of the design of ``folder``."""
+        """Return whether the design started as a copy of the design file of ``folder``."""
         return self._read_record().get(_COPIED_FROM) == str(folder.resolve())
 
     def remember(self, folder: Path, data: bytes, *, is_copy: bool = False) -> None:
-        """Note that the design has met ``data``, the content of the design file in ``folder``."""
+        """Store ``data``, the design file of ``folder`` after an export to it or a copy from it.
+
+        The next export compares the folder with this text to find the edits of colleagues.
+        """
         if not (self.file and self.store):
             return
         # A design file elsewhere can be shared, and so be newer than this user's last export.
@@ -95,6 +98,7 @@ class DesignPlace:
         write_record(self.store, EXPORT_RECORD, self.file, record)
 
     def _read_record(self) -> dict[str, str]:
+        """Return the stored design texts by folder path."""
         if not (self.file and self.store):
             return {}
         return read_record(self.store, EXPORT_RECORD, self.file)
@@ -105,9 +109,9 @@ class DesignFileUpdate(NamedTuple):
 
     file: OutputFile
     edited_fields: tuple[str, ...]
-    """For the new record."""
+    """The fields that were edited in the folder's own design, which the export's record stores."""
     undone: tuple[str, ...] = ()
-    """The edits of others that it replaces, described."""
+    """A line for each colleague's edit that the new file would undo."""
 
 
 def plan_design_file(
@@ -124,37 +128,55 @@ def plan_design_file(
     Raises:
         AdvisorError: That file is invalid, and ``overwrite`` is not set.
     """
-    wanted, data = convert_to_folder_design(design), read_content(folder / DESIGN_FILE)
-    generated = generated._replace(is_user_owned=True)  # an edit of it is no hand edit
-    if data is None:
-        edited = _add_edited_fields(earlier, wanted) if earlier and place.is_in(folder) else ()
-        return DesignFileUpdate(generated, edited)
+    new_design = convert_to_folder_design(design)
+    existing_data = read_content(folder / DESIGN_FILE)
+    generated = generated._replace(is_user_owned=True)  # users are meant to edit this file
+    if existing_data is None:
+        if earlier and place.is_in(folder):
+            return DesignFileUpdate(generated, _collect_edited_fields(earlier, new_design))
+        return DesignFileUpdate(generated, edited_fields=())
+
+    full_replacement = DesignFileUpdate(generated._replace(replace=Replace.WITH_COPY), ())
     if earlier is None or not earlier.holds_design:
-        # Nothing shows whose file it is, or what it was edited from.
-        return DesignFileUpdate(generated._replace(replace=Replace.WITH_COPY), ())
+        return full_replacement  # nothing shows whose file it is, or what it was edited from
     try:
-        current = read_design(data, format_path(folder / DESIGN_FILE))
+        folder_design = read_design(existing_data, format_path(folder / DESIGN_FILE))
     except AdvisorError:
         if not overwrite:
             raise
-        return DesignFileUpdate(generated._replace(replace=Replace.WITH_COPY), ())
-    is_edited_meanwhile = place.digest not in (None, compute_digest(data))
-    if current != wanted:
-        text = convert_to_utf8(data).decode(errors="replace")
-        data = write_keeping_comments(wanted, text).encode()
-    file = generated._replace(data=data, replace=Replace.ALWAYS)
-    if place.is_in(folder) and not is_edited_meanwhile:
-        return DesignFileUpdate(file, _add_edited_fields(earlier, wanted))
-    is_edit = place.is_in(folder) or place.is_copy_from(folder)
-    edited = _add_edited_fields(earlier, wanted) if is_edit else ()
-    edits = _list_edits_by_others(current, earlier, folder, place)
-    if undone := [path for path in list_different_fields(current, wanted) if _touches(path, edits)]:
-        lines = tuple(dict.fromkeys(describe_difference(current, wanted, path) for path in undone))
-        return DesignFileUpdate(file._replace(replace=Replace.WITH_COPY), edited, lines)
-    return DesignFileUpdate(file, edited)
+        return full_replacement
+
+    file = generated._replace(data=existing_data, replace=Replace.ALWAYS)
+    if folder_design != new_design:
+        existing_text = convert_to_utf8(existing_data).decode(errors="replace")
+        file = file._replace(data=write_keeping_comments(new_design, existing_text).encode())
+    stems_from_folder = place.is_in(folder) or place.is_copy_from(folder)
+    edited_fields = _collect_edited_fields(earlier, new_design) if stems_from_folder else ()
+    is_unchanged_since_read = place.digest in (None, compute_digest(existing_data))
+    if place.is_in(folder) and is_unchanged_since_read:
+        return DesignFileUpdate(file, edited_fields)
+
+    edits_by_others = _list_edits_by_others(folder_design, earlier, folder, place)
+    undone_edits = _describe_undone_edits(folder_design, new_design, edits_by_others)
+    if undone_edits:
+        file = file._replace(replace=Replace.WITH_COPY)
+    return DesignFileUpdate(file, edited_fields, undone_edits)
 
 
-def _add_edited_fields(earlier: ExportRecord, design: Design) -> tuple[str, ...]:
+def _describe_undone_edits(
+    folder_design: Design, new_design: Design, edited_paths: Sequence[str]
+) -> tuple[str, ...]:
+    """Return a line for each edited field to which ``new_design`` gives another value."""
+    lines = [
+        describe_difference(folder_design, new_design, path)
+        for path in list_different_fields(folder_design, new_design)
+        if _overlaps_any_path(path, edited_paths)
+    ]
+    return tuple(dict.fromkeys(lines))
+
+
+def _collect_edited_fields(earlier: ExportRecord, design: Design) -> tuple[str, ...]:
+    """Return the fields already recorded as edited, plus those that ``design`` changes now."""
     changed = list_different_fields(earlier.restore_design(design), design)
     return tuple(sorted({*earlier.edited_fields, *changed}))
 
@@ -162,17 +184,20 @@ def _add_edited_fields(earlier: ExportRecord, design: Design) -> tuple[str, ...]
 def _list_edits_by_others(
     current: Design, earlier: ExportRecord, folder: Path, place: DesignPlace
 ) -> Sequence[str]:
-    """Return the fields that changed since the design met the folder, as far as that is known."""
+    """Return the fields that changed in the folder since this user last read or wrote it."""
     if place.known is not None and place.is_in(folder):
         return list_different_fields(place.known, current)
     if text := place.read_last_export(folder):
         with suppress(AdvisorError):
             return list_different_fields(read_design(text, DESIGN_FILE), current)
-    return _add_edited_fields(earlier, current)
+    return _collect_edited_fields(earlier, current)
 
 
-def _touches(path: str, edits: Sequence[str]) -> bool:
-    """A node group that was added or removed is one path, which covers those of its fields."""
+def _overlaps_any_path(path: str, edits: Sequence[str]) -> bool:
+    """Return whether ``path`` is one of ``edits``, or lies above or below one.
+
+    A node group that was added or removed is one path, which covers those of its fields.
+    """
     return any(
         path == edit or path.startswith(f"{edit}.") or edit.startswith(f"{path}.") for edit in edits
     )

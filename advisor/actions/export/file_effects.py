@@ -5,18 +5,16 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, Final, NamedTuple
+from functools import reduce
+from typing import Any, Final, NamedTuple, TypeVar
 
 from advisor.formats.exporting.addon_versions import read_addon_versions
 from advisor.formats.exporting.standbys import REGIONS_FOLDER
 from advisor.formats.written_resources import WrittenGroup, WrittenResources, read_written_resources
 from advisor.model.design import Design
-from advisor.model.text import printable
-from advisor.text import join_words
 from advisor.versions import parse_version
 
-_PLACEHOLDERS: Final = "the placeholder pods that keep spare nodes running"
-_MAX_SETTINGS: Final = 3
+_T = TypeVar("_T")
 _CONTROL_PLANE_GROUPS: Final = frozenset({"control-plane", "etcd"})
 
 
@@ -49,7 +47,7 @@ class FileEffects(NamedTuple):
     addon_releases: tuple[str, ...] = ()
     """Each add-on that gets another release, with both versions."""
     resizes_placeholders: bool = False
-    """Whether the placeholder pods get other requests. Their numbers then compare nothing."""
+    """Whether the placeholder pods get other requests. ``placeholders`` is then None."""
     spare_vcpus: Count | None = None
     """The vCPUs that placeholder pods reserve for an AZ outage, if that is what changes."""
     resized_groups: tuple[tuple[str, Count], ...] = ()
@@ -59,20 +57,19 @@ class FileEffects(NamedTuple):
     unsupported_addons: tuple[str, ...] = ()
     """The add-ons that have no release for the new Kubernetes version."""
     kops_settings: tuple[str, ...] = ()
-    """The changed paths of a kops Cluster. Only for a field of the design is the effect known."""
+    """The changed paths in the spec of a kops Cluster, any of which may replace every node."""
 
     @property
     def has_effects(self) -> bool:
         """Whether anything is known to happen to nodes or data."""
-        return any(
-            self._replace(
-                unread_files=(),
-                is_overridden=False,
-                overridden_nodes=None,
-                addon_releases=(),
-                kops_settings=(),
-            )
+        without_remarks = self._replace(
+            unread_files=(),
+            is_overridden=False,
+            overridden_nodes=None,
+            addon_releases=(),
+            kops_settings=(),
         )
+        return without_remarks != FileEffects()
 
 
 def find_file_effects(
@@ -84,180 +81,147 @@ def find_file_effects(
         designs: The new design and the earlier one, whose names the node groups get.
     """
     names = _GroupNames(designs)
-    found = [
-        _compare(_read_cluster(old, folder), _read_cluster(new, folder), names, folder)
-        for old in earlier
-        if old != new
-        for folder in _list_cluster_folders(old)
-    ]
+    parts = []
+    for old in earlier:
+        if old == new:
+            continue
+        parts.append(FileEffects(addon_releases=tuple(_compare_addon_releases(old, new))))
+        for folder in _list_cluster_folders(old):
+            before, after = _read_cluster(old, folder), _read_cluster(new, folder)
+            parts.append(_compare_cluster(before, after, names, folder))
+    return reduce(_combine_effects, parts, FileEffects())
+
+
+def _combine_effects(first: FileEffects, second: FileEffects) -> FileEffects:
+    """Join the results of two comparisons. Where only one value fits, the first one counts."""
     return FileEffects(
-        _join(each.replaced_groups for each in found),
-        _join(each.added_groups for each in found),
-        next((each.nodes for each in found if each.nodes), None),
-        next((each.placeholders for each in found if each.placeholders), None),
-        _join(each.deleted_stores for each in found),
-        _join(each.unread_files for each in found),
-        next((each.older_version for each in found if each.older_version), ""),
-        addon_releases=_join(_compare_addon_releases(old, new) for old in earlier if old != new),
-        resizes_placeholders=any(each.resizes_placeholders for each in found),
-        spare_vcpus=next((each.spare_vcpus for each in found if each.spare_vcpus), None),
-        resized_groups=tuple(dict.fromkeys(g for each in found for g in each.resized_groups)),
-        kops_settings=_join(each.kops_settings for each in found),
+        replaced_groups=_unite(first.replaced_groups, second.replaced_groups),
+        added_groups=_unite(first.added_groups, second.added_groups),
+        resized_groups=_unite(first.resized_groups, second.resized_groups),
+        deleted_stores=_unite(first.deleted_stores, second.deleted_stores),
+        unread_files=_unite(first.unread_files, second.unread_files),
+        addon_releases=_unite(first.addon_releases, second.addon_releases),
+        kops_settings=_unite(first.kops_settings, second.kops_settings),
+        nodes=first.nodes or second.nodes,
+        placeholders=first.placeholders or second.placeholders,
+        resizes_placeholders=first.resizes_placeholders or second.resizes_placeholders,
+        spare_vcpus=first.spare_vcpus or second.spare_vcpus,
+        older_version=first.older_version or second.older_version,
     )
 
 
-def describe_file_effects(effects: FileEffects) -> Iterator[str]:
-    """Yield a clause for each effect, the most severe first."""
-    yield from _describe_versions(effects)
-    if nodes := effects.overridden_nodes:
-        yield (
-            f"your edits in the folder set {nodes.after} worker nodes, but any step that resizes a "
-            f"node group uses the design, which has {nodes.before}"
-        )
-    for store in effects.deleted_stores:
-        yield f"{printable(store, 200)} is deleted with its data"
-    for name in effects.replaced_groups:
-        yield f'the nodes of node group "{printable(name, 200)}" are replaced or removed'
-    for name in effects.added_groups:
-        yield f'node group "{printable(name, 200)}" is added'
-    yield from _describe_node_counts(effects)
-    yield from _describe_spare_capacity(effects)
-    if effects.kops_settings:
-        settings = printable(join_words(effects.kops_settings, limit=_MAX_SETTINGS), 400)
-        yield f"kops may replace every node, because the manifest also differs in {settings}"
-    if effects.unread_files:
-        names = printable(", ".join(effects.unread_files), 400)
-        yield f"the effect on nodes and data is unknown, because k8s-advisor cannot read {names}"
-
-
-def _describe_versions(effects: FileEffects) -> Iterator[str]:
-    if version := effects.older_version:
-        yield f"the files go back to Kubernetes {printable(version)}, which no running cluster can"
-    if release := effects.kops_release:
-        yield f"kops {release} replaces every node"
-    if addons := effects.unsupported_addons:
-        yield f"the export neither installs nor upgrades {join_words(addons)} (no known release)"
-
-
-def _describe_node_counts(effects: FileEffects) -> Iterator[str]:
-    """Beside the changed count of one group, the total of all groups would look wrong."""
-    for name, (before, after) in effects.resized_groups:
-        yield f'node group "{printable(name, 200)}" goes from {before} to {after} nodes'
-    if (nodes := effects.nodes) and (effects.added_groups or not effects.resized_groups):
-        yield f"the worker nodes go from {nodes.before} to {nodes.after} in total"
-
-
 def _compare_addon_releases(old: Mapping[str, str], new: Mapping[str, str]) -> Iterator[str]:
+    """Yield "NAME OLD -> NEW" for each add-on whose version changes."""
     before = read_addon_versions(lambda name: old.get(name, ""))
     for addon, version in read_addon_versions(lambda name: new.get(name, "")).items():
         if version and before.get(addon) and before[addon] != version:
             yield f"{addon} {before[addon]} -> {version}"
 
 
-def _describe_spare_capacity(effects: FileEffects) -> Iterator[str]:
-    if vcpus := effects.spare_vcpus:
-        yield (
-            f"the spare capacity for an AZ outage goes from {vcpus.before} to {vcpus.after} vCPUs, "
-            f"which can {'add' if vcpus.after > vcpus.before else 'remove'} nodes"
-        )
-    if pods := effects.placeholders:
-        yield _describe_placeholders(pods)
-    if effects.resizes_placeholders:
-        yield f"{_PLACEHOLDERS} change in size, which can add or remove nodes"
-
-
-def _describe_placeholders(pods: Count) -> str:
-    change = f"{_PLACEHOLDERS} go from {pods.before} to {pods.after}"
-    if pods.after > pods.before:
-        return f"{change}, which can add nodes"
-    if pods.after < pods.before:
-        return f"{change}, which can remove nodes"
-    return f"{_PLACEHOLDERS} move, which can add or remove nodes"
-
-
-def _join(parts: Iterable[Iterable[str]]) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(name for part in parts for name in part))
+def _unite(first: Iterable[_T], second: Iterable[_T]) -> tuple[_T, ...]:
+    """Return the items of both in order, without repetitions."""
+    return tuple(dict.fromkeys((*first, *second)))
 
 
 def _list_cluster_folders(files: Iterable[str]) -> list[str]:
+    """Return the path prefix of each cluster in an export."""
     return sorted({"", *map(_get_cluster_folder, files)})
 
 
 def _get_cluster_folder(name: str) -> str:
+    """Return the prefix ``regions/NAME/`` of a standby's file, or "" for the primary cluster."""
     return f"{REGIONS_FOLDER}{name.split('/')[1]}/" if name.startswith(REGIONS_FOLDER) else ""
 
 
 def _read_cluster(files: Mapping[str, str], folder: str) -> WrittenResources:
-    own = (name for name in files if _get_cluster_folder(name) == folder)
-    return read_written_resources({name.removeprefix(folder): files[name] for name in own})
+    """Read the node groups and data stores from the files of one cluster."""
+    file_names = (name for name in files if _get_cluster_folder(name) == folder)
+    return read_written_resources({name.removeprefix(folder): files[name] for name in file_names})
 
 
 class _GroupNames:
-    """The tools add an AZ, a digest or the cluster to a group's name, or change its case."""
+    """Maps the name of a node group in the files back to its name in the design.
+
+    The tools add an AZ, a digest or the cluster to a group's name, or change its case.
+    """
 
     def __init__(self, designs: Sequence[Design]) -> None:
         names = {pool.name for design in designs for pool in design.nodes.pools}
         names |= _CONTROL_PLANE_GROUPS
         self._longest_first = sorted(names, key=lambda name: (-len(name), name))
-        self._cluster = _normalize(designs[0].name)
+        self._cluster = _normalize_name(designs[0].name)
 
     def find(self, written: str) -> str:
-        spellings = (_normalize(written).removeprefix(self._cluster), _normalize(written))
-        matches = (
-            name
-            for spelling in spellings
-            for name in self._longest_first
-            if spelling.startswith(_normalize(name))
-        )
-        return next(matches, written)
+        """Return the design's name for a group, or ``written`` if no design has that group."""
+        full_name = _normalize_name(written)
+        for spelling in (full_name.removeprefix(self._cluster), full_name):
+            for name in self._longest_first:
+                if spelling.startswith(_normalize_name(name)):
+                    return name
+        return written
 
 
-def _normalize(name: str) -> str:
+def _normalize_name(name: str) -> str:
+    """Reduce a name to lowercase letters and digits."""
     return re.sub(r"[^a-z0-9]", "", name.lower())
 
 
-def _compare(
+def _compare_cluster(
     old: WrittenResources, new: WrittenResources, names: _GroupNames, folder: str
 ) -> FileEffects:
+    """Return the effects on the one cluster whose files are in ``folder``."""
     if unread := (*old.unread_files, *new.unread_files):
         return FileEffects(unread_files=tuple(folder + name for name in unread))
-    place = f" in {folder.rstrip('/')}" if folder else ""
+    in_region = f" in {folder.rstrip('/')}" if folder else ""
     replaced = [
-        names.find(group.name) + place
+        names.find(group.name) + in_region
         for key, group in old.groups.items()
         if key not in new.groups or _replaces_nodes(group, new.groups[key])
     ]
     earlier_names = {names.find(group.name) for group in old.groups.values()}
-    added = (names.find(group.name) for group in new.groups.values())
-    nodes = Count(_count_workers(old, names), _count_workers(new, names))
-    pods = Count(*(sum(d.replicas for d in each.placeholders.values()) for each in (old, new)))
-    is_resized = any(
-        each.requests != new.placeholders.get(name, each).requests
-        for name, each in old.placeholders.items()
-    )
-    vcpus = _compare_spare_vcpus(old, new)
-    has_other_pods = old.placeholders != new.placeholders and vcpus is None
-    # A NodePool has no number of nodes, so the totals would mislead if one comes or goes.
-    node_pools = [{key for key, g in each.groups.items() if g.nodes is None} for each in (old, new)]
-    is_comparable = node_pools[0] == node_pools[1]
+    new_names = [names.find(group.name) for group in new.groups.values()]
     deleted = sorted(old.data_stores - new.data_stores - new.retained_stores)
-    return FileEffects(
-        tuple(replaced),
-        tuple(name + place for name in added if name not in earlier_names),
-        nodes if is_comparable and nodes.before != nodes.after else None,
-        pods if has_other_pods and not is_resized else None,
-        tuple(store + place for store in deleted),
+    resized = [(name + in_region, count) for name, count in _compare_sizes(old, new, names)]
+    return _compare_placeholders(old, new)._replace(
+        replaced_groups=tuple(replaced),
+        added_groups=tuple(name + in_region for name in new_names if name not in earlier_names),
+        resized_groups=tuple(resized),
+        nodes=_compare_worker_totals(old, new, names),
+        deleted_stores=tuple(store + in_region for store in deleted),
         older_version=new.version if _is_older(new.version, old.version) else "",
-        resizes_placeholders=has_other_pods and is_resized,
-        spare_vcpus=vcpus,
-        kops_settings=tuple(path + place for path in _compare_kops_settings(old, new)),
-        resized_groups=tuple(
-            (name + place, count) for name, count in _compare_sizes(old, new, names)
-        ),
+        kops_settings=tuple(path + in_region for path in _compare_kops_settings(old, new)),
     )
+
+
+def _compare_worker_totals(
+    old: WrittenResources, new: WrittenResources, names: _GroupNames
+) -> Count | None:
+    """Return the number of worker nodes, if it changes."""
+    # A NodePool has no number of nodes, so the totals would mislead if one comes or goes.
+    old_node_pools = {key for key, group in old.groups.items() if group.nodes is None}
+    new_node_pools = {key for key, group in new.groups.items() if group.nodes is None}
+    nodes = Count(_count_workers(old, names), _count_workers(new, names))
+    if old_node_pools != new_node_pools or nodes.before == nodes.after:
+        return None
+    return nodes
+
+
+def _compare_placeholders(old: WrittenResources, new: WrittenResources) -> FileEffects:
+    """Return how the placeholder pods change: in reserved vCPUs, else in size, else in number."""
+    if old.placeholders == new.placeholders:
+        return FileEffects()
+    if vcpus := _compare_spare_vcpus(old, new):
+        return FileEffects(spare_vcpus=vcpus)
+    for name in old.placeholders.keys() & new.placeholders.keys():
+        if old.placeholders[name].requests != new.placeholders[name].requests:
+            return FileEffects(resizes_placeholders=True)
+    before = sum(pods.replicas for pods in old.placeholders.values())
+    after = sum(pods.replicas for pods in new.placeholders.values())
+    return FileEffects(placeholders=Count(before, after))
 
 
 def _compare_kops_settings(old: WrittenResources, new: WrittenResources) -> list[str]:
+    """Return the paths that differ in the spec of the kops Cluster."""
     if old.version != new.version:
         return []  # every node is known to be replaced
     before, after = old.kops_settings, new.kops_settings
@@ -267,6 +231,7 @@ def _compare_kops_settings(old: WrittenResources, new: WrittenResources) -> list
 def _compare_sizes(
     old: WrittenResources, new: WrittenResources, names: _GroupNames
 ) -> Iterator[tuple[str, Count]]:
+    """Yield the name and the node counts of each group that stays but changes in size."""
     before, after = _count_nodes(old, names), _count_nodes(new, names)
     for name, nodes in before.items():
         if after.get(name, nodes) != nodes:
@@ -274,6 +239,7 @@ def _compare_sizes(
 
 
 def _count_nodes(resources: WrittenResources, names: _GroupNames) -> Counter[str]:
+    """Return the initial number of nodes of each group, summed over its AZs."""
     nodes = Counter[str]()
     for group in resources.groups.values():
         if group.nodes is not None:
@@ -282,40 +248,54 @@ def _count_nodes(resources: WrittenResources, names: _GroupNames) -> Counter[str
 
 
 def _count_workers(resources: WrittenResources, names: _GroupNames) -> int:
+    """Return the initial number of nodes without the control plane and etcd."""
     nodes = _count_nodes(resources, names)
     return sum(count for name, count in nodes.items() if name not in _CONTROL_PLANE_GROUPS)
 
 
 def _compare_spare_vcpus(old: WrittenResources, new: WrittenResources) -> Count | None:
-    """Pods that keep whole nodes running request almost no CPU, so they must be unchanged."""
-    both = (old.placeholders, new.placeholders)
-    per_node = [{name: d for name, d in each.items() if not d.spare_vcpus} for each in both]
-    vcpus = Count(*(round(sum(d.spare_vcpus for d in each.values())) for each in both))
-    return vcpus if per_node[0] == per_node[1] and vcpus.before != vcpus.after else None
+    """Return the vCPUs that placeholder pods reserve, if that figure describes the whole change.
+
+    It does not if the pods that keep whole nodes running change, since they request almost no CPU.
+    """
+    old_per_node = {name: pods for name, pods in old.placeholders.items() if not pods.spare_vcpus}
+    new_per_node = {name: pods for name, pods in new.placeholders.items() if not pods.spare_vcpus}
+    before = round(sum(pods.spare_vcpus for pods in old.placeholders.values()))
+    after = round(sum(pods.spare_vcpus for pods in new.placeholders.values()))
+    if old_per_node != new_per_node or before == after:
+        return None
+    return Count(before, after)
 
 
 def _is_older(version: str, other: str) -> bool:
+    """Return whether ``version`` is an earlier minor version than ``other``."""
     return bool(version) and parse_version(version)[:2] < parse_version(other)[:2]
 
 
 def _replaces_nodes(old: WrittenGroup, new: WrittenGroup) -> bool:
-    return old.launch != new.launch or any(_list_narrower(old.requirements, new.requirements))
+    """Return whether a group gets other launch settings, or a NodePool stricter requirements."""
+    if old.launch != new.launch:
+        return True
+    old_values = {
+        (each["key"], each["operator"]): each.get("values", []) for each in old.requirements
+    }
+    for requirement in new.requirements:
+        operator = requirement["operator"]
+        before = old_values.get((requirement["key"], operator))
+        if before is None or _is_stricter(operator, before, requirement.get("values", [])):
+            return True
+    return False
 
 
-def _list_narrower(
-    old: Sequence[Mapping[str, Any]], new: Sequence[Mapping[str, Any]]
-) -> Iterator[bool]:
-    """Karpenter replaces the nodes that no longer meet the requirements of their NodePool."""
-    earlier = {(each["key"], each["operator"]): each.get("values", []) for each in old}
-    for requirement in new:
-        operator, values = requirement["operator"], requirement.get("values", [])
-        before = earlier.get((requirement["key"], operator))
-        if before is None:
-            yield True
-        elif operator == "In":
-            yield not set(before) <= set(values)
-        elif operator == "NotIn":
-            yield not set(values) <= set(before)
-        elif operator in ("Gt", "Lt"):
-            rise = float(values[0]) - float(before[0])
-            yield rise > 0 if operator == "Gt" else rise < 0
+def _is_stricter(operator: str, before: Sequence[Any], after: Sequence[Any]) -> bool:
+    """Return whether a requirement's new values exclude nodes, which Karpenter then replaces."""
+    match operator:
+        case "In":
+            return not set(before).issubset(after)
+        case "NotIn":
+            return not set(after).issubset(before)
+        case "Gt":
+            return float(after[0]) > float(before[0])
+        case "Lt":
+            return float(after[0]) < float(before[0])
+    return False

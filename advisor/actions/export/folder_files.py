@@ -6,13 +6,10 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import PurePosixPath
-from typing import Final
+from typing import Final, NamedTuple
 
-from advisor.actions.export.file_effects import (
-    FileEffects,
-    describe_file_effects,
-    find_file_effects,
-)
+from advisor.actions.export.effect_wording import describe_file_effects
+from advisor.actions.export.file_effects import FileEffects, find_file_effects
 from advisor.actions.export_history.changes import (
     NEW_CLUSTER_FILE,
     ExportChanges,
@@ -48,97 +45,150 @@ _UNRECORDED_KOPS_RELEASES: Final = ("1.36", "1.37")
 """What k8s-advisor exported for before it recorded the release, the default first."""
 
 
+class AdaptedExport(NamedTuple):
+    """An export with the steps for its folder, and what its files do to a running cluster."""
+
+    update: ExportUpdate
+    effects: FileEffects = FileEffects()
+
+
 def adapt_export(
     export: Export,
     earlier: EarlierExport,
     catalog: Catalog,
-    reasons: Sequence[str],
+    new_cluster_reasons: Sequence[str],
     *,
     is_first: bool,
-) -> tuple[ExportUpdate, FileEffects]:
-    """Return the export with its steps. One that repeats the last keeps the steps of that.
+) -> AdaptedExport:
+    """Add the steps and warnings that take a cluster from the ``earlier`` export to this one.
 
     Args:
-        reasons: Why an earlier export to the folder needed a new cluster.
+        new_cluster_reasons: Why an earlier export to the folder needed a new cluster.
     """
-    last, names = earlier.record, earlier.list_files()
-    export = _keep_estimate(export, last)
-    export_now, record, changes = plan_export_update(
-        export, last, catalog, is_first=is_first, earlier_files=names
+    export = _keep_estimate(export, earlier.record)
+    update = plan_export_update(
+        export, earlier.record, catalog, is_first=is_first, earlier_files=earlier.list_files()
     )
-    if record is not None and record.target == Tool.KOPS:
-        from advisor.formats.kops.releases import select_export_release  # only kops needs it
+    if update.record is None:  # the export has no design to compare
+        return AdaptedExport(update)
+    record = _add_kops_release(update.record)
+    if is_first:
+        return AdaptedExport(update._replace(record=record))
 
-        record = replace(record, kops_release=select_export_release(record.design))
-    if record is None or is_first:
-        return ExportUpdate(export_now, record, changes), FileEffects()
-    if last and not (changes.fields or changes.fixed_fields or earlier.merged_sides):
-        repeated = repeat_export(export, last, catalog, names)
-        shown = restrict_to_new_cluster(repeated.export, reasons) if reasons else repeated.export
-        # Another README alone is no edit, and must not drop steps that were not applied yet.
-        if are_only_readmes(list_regenerated_files(list_output_files(shown, ()), earlier)):
-            same = replace(
-                last,
-                design=record.design,
-                holds_design=record.holds_design,
-                has_shapes=True,
-                version_warning=record.version_warning,
-                estimate=record.estimate,
-            )
-            return ExportUpdate(repeated.export, same, ExportChanges()), FileEffects()
-    effects = FileEffects() if changes.fixed_fields else _find_effects(export_now, record, earlier)
+    changes = update.changes
+    if not (changes.fields or changes.fixed_fields):
+        repetition = _repeat_last_export(export, record, earlier, catalog, new_cluster_reasons)
+        if repetition is not None:
+            return AdaptedExport(repetition)
+
+    effects = FileEffects()
+    if not changes.fixed_fields:  # a new cluster has no effects on the running one
+        effects = _find_effects(update.export, record, earlier)
+        if earlier.record:
+            effects = _add_version_effects(effects, update.export, earlier.record, record)
+            if effects.kops_settings and changes.fields:
+                effects = _omit_edited_kops_settings(effects, export, earlier.record, catalog)
+    return _add_warnings(update, replace(record, before=earlier.record), effects)
+
+
+def _add_kops_release(record: ExportRecord) -> ExportRecord:
+    """Record which kops release the files are for, if they are for kops."""
+    if record.target != Tool.KOPS:
+        return record
+    from advisor.formats.kops.releases import select_export_release  # only kops needs it
+
+    return replace(record, kops_release=select_export_release(record.design))
+
+
+def _repeat_last_export(
+    export: Export,
+    new_record: ExportRecord,
+    earlier: EarlierExport,
+    catalog: Catalog,
+    new_cluster_reasons: Sequence[str],
+) -> ExportUpdate | None:
+    """Return ``export`` with the last export's steps, or None if more than a README would change.
+
+    Exporting twice must not drop the steps and warnings that were not applied yet.
+    """
+    if earlier.record is None or earlier.merged_sides:
+        return None
+    repeated = repeat_export(export, earlier.record, catalog, earlier.list_files()).export
+    as_written = repeated
+    if new_cluster_reasons:
+        as_written = restrict_to_new_cluster(repeated, new_cluster_reasons)
+    if not are_only_readmes(list_regenerated_files(list_output_files(as_written, ()), earlier)):
+        return None
+    record = replace(
+        earlier.record,
+        design=new_record.design,
+        holds_design=new_record.holds_design,
+        has_shapes=True,
+        version_warning=new_record.version_warning,
+        estimate=new_record.estimate,
+    )
+    return ExportUpdate(repeated, record, ExportChanges())
+
+
+def _add_warnings(
+    update: ExportUpdate, record: ExportRecord, effects: FileEffects
+) -> AdaptedExport:
+    """Put the warnings about the changed fields and files into the export and its record."""
+    changes = update.changes
     # A field can need new nodes although no file says so, as another CNI does.
     groups = tuple(dict.fromkeys((*changes.replaced_groups, *effects.replaced_groups)))
     effects = effects._replace(replaced_groups=groups)
-    if last and not changes.fixed_fields:
-        effects = _add_version_effects(effects, export_now, last, record)
-        if effects.kops_settings and changes.fields:
-            effects = _omit_edited_kops_settings(effects, export, last, catalog)
     disruptions = describe_disruptions(changes.risks, changes.updates, changes.losses)
     warnings = (*disruptions, *describe_file_effects(effects))
-    export_now = replace(export_now, change_warnings=warnings)
-    record = replace(record, before=last, warnings=warnings)
-    return ExportUpdate(export_now, record, changes), effects
+    export = replace(update.export, change_warnings=warnings)
+    return AdaptedExport(ExportUpdate(export, replace(record, warnings=warnings), changes), effects)
 
 
-def _keep_estimate(export: Export, last: ExportRecord | None) -> Export:
-    """A colleague's prices or discounts must not change the folder of the same design."""
+def _keep_estimate(export: Export, last_record: ExportRecord | None) -> Export:
+    """Give ``export`` the cost estimate of the last export, if the design is unchanged.
+
+    A colleague's prices or discounts must not change the folder of the same design.
+    """
     design = export.design
-    if not (last and last.estimate and design) or last.version_warning != export.version_warning:
+    if (
+        not (last_record and last_record.estimate and design)
+        or last_record.version_warning != export.version_warning
+    ):
         return export
-    if list_different_fields(last.restore_design(design), design):
+    if list_different_fields(last_record.restore_design(design), design):
         return export
-    return replace(export, estimate=last.estimate)
+    return replace(export, estimate=last_record.estimate)
 
 
 def _add_version_effects(
-    effects: FileEffects, export: Export, last: ExportRecord, record: ExportRecord
+    effects: FileEffects, export: Export, last_record: ExportRecord, record: ExportRecord
 ) -> FileEffects:
     """Add the effects of a new Kubernetes or kops version, which no resource shows."""
-    if last.design.kubernetes.version != record.design.kubernetes.version:
+    if last_record.design.kubernetes.version != record.design.kubernetes.version:
         effects = effects._replace(unsupported_addons=export.unsupported_addons)
-    unrecorded = choose_tool_release(last.design, Tool.KOPS, _UNRECORDED_KOPS_RELEASES)
-    if record.kops_release != (last.kops_release or unrecorded):
+    default_release = choose_tool_release(last_record.design, Tool.KOPS, _UNRECORDED_KOPS_RELEASES)
+    if record.kops_release != (last_record.kops_release or default_release):
         effects = effects._replace(kops_release=record.kops_release)
     return effects
 
 
 def _omit_edited_kops_settings(
-    effects: FileEffects, export: Export, last: ExportRecord, catalog: Catalog
+    effects: FileEffects, export: Export, last_record: ExportRecord, catalog: Catalog
 ) -> FileEffects:
     """Keep only the settings that differ for another reason than the edit of the design."""
     assert export.design is not None, "only a design has changed fields"
     try:
-        unedited = writing.export(export.target, last.restore_design(export.design), catalog)
+        unedited = writing.export(export.target, last_record.restore_design(export.design), catalog)
     except AdvisorError:
         return effects
     before, after = _read_manifests(unedited), _read_manifests(export)
     edited = find_file_effects([before], after, [export.design]).kops_settings
-    others = tuple(path for path in effects.kops_settings if path not in edited)
-    return effects._replace(kops_settings=others)
+    unexplained = tuple(path for path in effects.kops_settings if path not in edited)
+    return effects._replace(kops_settings=unexplained)
 
 
 def _read_manifests(export: Export) -> dict[str, str]:
+    """Return the main file of the cluster and of each standby, by file name."""
     manifests = {export.file: export.text}
     for name, region in export.regions.items():
         manifests[f"{REGIONS_FOLDER}{name}/{region.file}"] = region.text
@@ -146,9 +196,11 @@ def _read_manifests(export: Export) -> dict[str, str]:
 
 
 def list_regenerated_files(files: Iterable[OutputFile], earlier: EarlierExport) -> tuple[str, ...]:
-    """Return those ``files`` that the last export generated otherwise, or not at all."""
+    """Return the names of the ``files`` that are new, or differ from the last export's."""
     generated = (file for file in files if not file.is_user_owned and file.name != DESIGN_FILE)
-    return tuple(f.name for f in generated if earlier.digests.get(f.name) != hash_content(f.data))
+    return tuple(
+        each.name for each in generated if earlier.digests.get(each.name) != hash_content(each.data)
+    )
 
 
 def are_only_readmes(names: Iterable[str]) -> bool:
@@ -157,23 +209,35 @@ def are_only_readmes(names: Iterable[str]) -> bool:
 
 
 def _find_effects(export: Export, record: ExportRecord, earlier: EarlierExport) -> FileEffects:
+    """Compare the folder as it is with the folder after the export, including the user's edits."""
     files = [file for file in list_output_files(export, ()) if file.name != DESIGN_FILE]
     generated = {file.name: file.data for file in files}
     # A file that the last export no longer had can be in the folder, but was not deployed with it.
-    names = {*earlier.digests, *generated}.difference(earlier.retired_files)
-    new = read_folder_files(earlier.folder, _list_added_files(earlier, generated))
-    old = read_folder_files(earlier.folder, sorted(names)) | new
+    deployed_names = {*earlier.digests, *generated}.difference(earlier.retired_files)
+    user_files = read_folder_files(earlier.folder, _list_added_files(earlier, generated))
+    files_before = read_folder_files(earlier.folder, sorted(deployed_names)) | user_files
+    files_after = dict(user_files)
     for file in files:
-        stays = file.name in old and is_kept(earlier.folder, file, EXPORT, earlier.files)
-        new[file.name] = old[file.name] if stays and not earlier.merged_sides else file.data
-        if file.name in earlier.digests and file.name in names:
-            old.setdefault(file.name, file.data)  # it was deleted in order to get it back
+        keeps_edits = file.name in files_before and is_kept(
+            earlier.folder, file, EXPORT, earlier.files
+        )
+        if keeps_edits and not earlier.merged_sides:
+            files_after[file.name] = files_before[file.name]
+        else:
+            files_after[file.name] = file.data
+        if file.name in earlier.digests and file.name in deployed_names:
+            # Users delete a file to have it generated again, which changes nothing.
+            files_before.setdefault(file.name, file.data)
     designs = [each.design for each in (record, earlier.record) if each]
     if earlier.merged_sides:
-        return find_file_effects(earlier.merged_sides, _decode(generated), designs)
-    effects = find_file_effects([_decode(old)], _decode(new), designs)
-    edits = find_file_effects([_decode(generated)], _decode(new), designs)
-    return effects._replace(overridden_nodes=edits.nodes, is_overridden=edits.has_effects)
+        return find_file_effects(earlier.merged_sides, _decode_files(generated), designs)
+    effects = find_file_effects([_decode_files(files_before)], _decode_files(files_after), designs)
+    effects_of_edits = find_file_effects(
+        [_decode_files(generated)], _decode_files(files_after), designs
+    )
+    return effects._replace(
+        overridden_nodes=effects_of_edits.nodes, is_overridden=effects_of_edits.has_effects
+    )
 
 
 def _list_added_files(earlier: EarlierExport, generated: Mapping[str, bytes]) -> list[str]:
@@ -184,23 +248,24 @@ def _list_added_files(earlier: EarlierExport, generated: Mapping[str, bytes]) ->
     return sorted({path.name for path in paths}.difference(generated, earlier.digests))
 
 
-def _decode(contents: Mapping[str, bytes]) -> dict[str, str]:
+def _decode_files(contents: Mapping[str, bytes]) -> dict[str, str]:
+    """Return the text of each file."""
     return {name: data.decode(errors="replace") for name, data in contents.items()}
 
 
 def resolve_merge(file: OutputFile, earlier: EarlierExport) -> OutputFile:
-    """Return ``file`` with the decision about the version that a merge has left of it."""
+    """After a git merge, set whether ``file`` may replace the merged version in the folder."""
     if not earlier.merged_sides or file.is_user_owned or file.name == DESIGN_FILE:
         return file
     sides = [side.get(file.name, "") for side in earlier.merged_sides]
-    found = read_folder_files(earlier.folder, [file.name]).get(file.name)
-    if found is None or (earlier.folder / file.name).is_symlink():
+    content = read_folder_files(earlier.folder, [file.name]).get(file.name)
+    if content is None or (earlier.folder / file.name).is_symlink():
         return file
-    return file._replace(replace=choose_replacement(file, found, sides))
+    return file._replace(replace=choose_replacement(file, content, sides))
 
 
 def list_output_files(export: Export, new_cluster_reasons: Sequence[str]) -> Iterator[OutputFile]:
-    """Yield the files to write."""
+    """Yield the files of ``export``, and the marker file if it needs a new cluster."""
     for file in list_files_with_readme(export):
         yield OutputFile(file.name, file.text.encode(), file.is_executable, file.is_user_owned)
     if new_cluster_reasons:

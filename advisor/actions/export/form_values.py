@@ -47,7 +47,8 @@ def suggest_bucket(design: Design, path: str, suffix: str) -> str:
 
 def rename_suggested_buckets(design: Design, name: str) -> dict[str, str]:
     """Return the accepted suggestions as they would be for a cluster called ``name``."""
-    renamed, changes = design.model_copy(update={"name": name}), {}
+    renamed = design.model_copy(update={"name": name})
+    changes = {}
     for path in _BUCKETS:
         bucket = paths.get(design, path) or ""
         suffix = bucket.rpartition("-")[2]
@@ -79,7 +80,10 @@ def get_domain_answers(design: Design) -> dict[str, str]:
 
 
 def choose_domain_answers(design: Design, earlier: Mapping[str, str]) -> dict[str, str]:
-    """Return the ``earlier`` answers or else those of a new design, as far as they can work."""
+    """Return the TLS and DNS answers for a design that gets a domain again.
+
+    They are the ``earlier`` answers, or else the defaults that work in this network.
+    """
     answers = {_TLS: Tls.ACM.value, _DNS: ServiceDns.EXTERNAL_DNS.value}
     network = design.network
     if network.nat.mode is NatMode.NONE and network.node_subnets is NodeSubnets.PRIVATE:

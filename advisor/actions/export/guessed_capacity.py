@@ -17,6 +17,7 @@ from advisor.plan.karpenter.spare_capacity import plan_spare_capacity
 from advisor.text import format_count, join_words
 
 _MATERIAL_SHARE: Final = 0.1
+"""The share of all requests from which guessed ones are worth a note."""
 
 
 def describe_guessed_capacity(design: Design, catalog: Catalog) -> str:
@@ -24,21 +25,27 @@ def describe_guessed_capacity(design: Design, catalog: Catalog) -> str:
     if is_imported(design):
         return ""
     workload = design.workload
-    amounts = (f"{workload.cpu_requests_vcpus:,g} vCPUs", f"{workload.memory_requests_gib:,g} GiB")
-    guessed = [a for p, a in zip(REQUEST_FIELDS, amounts, strict=True) if is_derived(design, p)]
-    if guessed:
-        guess = f"The total requests of {join_words(guessed)} are a guess from the pod count."
+    cpu_field, memory_field = REQUEST_FIELDS
+    guessed_totals = []
+    if is_derived(design, cpu_field):
+        guessed_totals.append(f"{workload.cpu_requests_vcpus:,g} vCPUs")
+    if is_derived(design, memory_field):
+        guessed_totals.append(f"{workload.memory_requests_gib:,g} GiB")
+    if guessed_totals:
+        guess = (
+            f"The total requests of {join_words(guessed_totals)} are a guess from the pod count."
+        )
         remedy = "Answer cpu-requests and memory-requests, or load your manifests"
     elif pods := _count_guessed_pods(workload):
         guess = f"The requests of {format_count(pods, 'pod')} are a guess."
         remedy = "Set them in the manifests, load those again"
     else:
         return ""
-    floors = _list_floors(design, catalog)
-    if not floors:
+    minimums = _describe_minimum_capacity(design, catalog)
+    if not minimums:
         return ""
     return (
-        f"{guess} They set {join_words(floors)}, which you pay for even if your pods request "
+        f"{guess} They set {join_words(minimums)}, which you pay for even if your pods request "
         f"less. {remedy}, and export again."
     )
 
@@ -55,17 +62,19 @@ def _count_guessed_pods(workload: Workload) -> int:
     return sum(shape.replicas for shape in shapes) if is_material else 0
 
 
-def _list_floors(design: Design, catalog: Catalog) -> list[str]:
+def _describe_minimum_capacity(design: Design, catalog: Catalog) -> list[str]:
     """List what keeps the cluster from shrinking to the real requests."""
     from advisor.sizing.minimums import list_groups_held_by_load  # slow to import
 
-    given = list_given_fields(design) if has_derived_architecture(design) else ()
-    floors = [
+    given_fields = list_given_fields(design) if has_derived_architecture(design) else ()
+    minimums = [
         f'the minimum of {pool.min:,} x {pool.instance_types[0]} in node group "{pool.name}"'
         for pool in list_groups_held_by_load(design, catalog)
-        if format_group_path(pool.name, "min") not in given
+        if format_group_path(pool.name, "min") not in given_fields
     ]
-    spares = plan_spare_capacity(design, catalog).values()
-    if millicores := sum(sum(each.replicas.values()) * each.requests.cpu for each in spares):
-        floors.append(f"{round(millicores / 1000, 1):,g} vCPUs of placeholder pods")
-    return floors
+    millicores = 0
+    for placeholders in plan_spare_capacity(design, catalog).values():
+        millicores += sum(placeholders.replicas.values()) * placeholders.requests.cpu
+    if millicores:
+        minimums.append(f"{round(millicores / 1000, 1):,g} vCPUs of placeholder pods")
+    return minimums

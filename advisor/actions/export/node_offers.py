@@ -1,4 +1,4 @@
-"""Offer to keep the nodes of an exported folder, or to derive them again."""
+"""Suggest other nodes after an export: the folder's earlier ones, or newly recommended ones."""
 
 from __future__ import annotations
 
@@ -27,103 +27,116 @@ from advisor.rules import Severity
 from advisor.session import Session
 
 StartSession = Callable[[Design], Session]
-"""As ``Session.start_variant``."""
+"""Opens a session in which a design can be edited and evaluated."""
 
 _MIN_SAVING: Final = Decimal("0.05")
-"""Of the total. Less is not worth replacing every node."""
+"""The share of the total cost below which a saving is not worth replacing every node."""
 
 
-class KeptNodes(NamedTuple):
+class KeptNodesOffer(NamedTuple):
     """A design with the same answers that runs on the nodes of the folder."""
 
     answers: tuple[tuple[str, str], ...]
-    """What to add to the design for that, as ``ask --answer`` takes it."""
+    """The ID and value of each ``ask --answer`` that keeps the nodes."""
     evaluation: Evaluation
 
 
-class Derivation(NamedTuple):
+class NewNodesOffer(NamedTuple):
     """What deriving the design of a folder again would give."""
 
     evaluation: Evaluation
     transition: Transition
     releases_nodes: bool
-    """Whether the platform, the instance types and the ranges may change, or only the counts."""
+    """Whether the platform, the instance types and the CIDRs may change, or only the counts."""
     is_needed: bool
     """Whether it resolves errors, as opposed to saving money."""
 
 
-def offer_keeping_nodes(update: FolderUpdate, start: StartSession) -> KeptNodes | None:
-    """Return the offer if only derived values make the export replace nodes or the cluster."""
+def offer_keeping_nodes(update: FolderUpdate, start_session: StartSession) -> KeptNodesOffer | None:
+    """Offer the answers that would keep the nodes which ``update`` replaces.
+
+    There is no offer if the user's own answers replace them, or if keeping them adds an error.
+    """
     before, design = update.earlier_design, update.export.design
     if before is None or design is None or not follows_from_answers(design):
         return None
-    is_disruptive = update.effects.replaced_groups or (
-        update.changes and update.changes.fixed_fields
-    )
+    needs_new_cluster = update.changes and update.changes.fixed_fields
+    is_disruptive = update.effects.replaced_groups or needs_new_cluster
     if not is_disruptive or before.name != design.name:
         return None
-    session, answers = start(design), tuple(_list_moved_values(before, design))
+    session = start_session(design)
+    answers = tuple(_list_restoring_answers(before, design))
     if not answers:
         return None
-    errors = _list_errors(session.evaluation)
+    earlier_errors = _list_error_rules(session.evaluation)
     try:
         fix_answers(session, answers, session.catalog)
     except AdvisorError:
         return None
     transition = build_transition(before, session.design, session.catalog, None, running=True)
-    if transition.replaces_nodes or _list_errors(session.evaluation) - errors:
+    if transition.replaces_nodes or _list_error_rules(session.evaluation) - earlier_errors:
         return None
-    return KeptNodes(answers, session.evaluation)
+    return KeptNodesOffer(answers, session.evaluation)
 
 
-def _list_moved_values(before: Design, design: Design) -> Iterator[tuple[str, str]]:
-    given = list_given_fields(design)
+def _list_restoring_answers(before: Design, design: Design) -> Iterator[tuple[str, str]]:
+    """Yield the answers that give derived fields back the values that they had ``before``."""
+    given_fields = list_given_fields(design)
     for path in filter(is_field, dict.fromkeys((*FIXED_BY_DEPLOYMENT, AUTOSCALER))):
         value = paths.get_plain(before, path)
-        if path not in given and value != paths.get_plain(design, path):
+        if path not in given_fields and value != paths.get_plain(design, path):
             yield path, _format_answer(value)
-    types = {pool.name: pool.instance_types for pool in design.nodes.pools}
+    types_by_group = {pool.name: pool.instance_types for pool in design.nodes.pools}
     for pool in before.nodes.pools:
-        is_derived = format_group_path(pool.name, "instance_types") not in given
-        if is_derived and types.get(pool.name) != pool.instance_types:
+        is_derived = format_group_path(pool.name, "instance_types") not in given_fields
+        if is_derived and types_by_group.get(pool.name) != pool.instance_types:
             yield f"pool-types:{pool.name}", ",".join(pool.instance_types)
 
 
 def _format_answer(value: object) -> str:
+    """Format a value for ``ask --answer``."""
     return value if isinstance(value, str) else json.dumps(value)
 
 
-def offer_deriving_again(design: Design, start: StartSession) -> Derivation | None:
+def offer_deriving_again(design: Design, start_session: StartSession) -> NewNodesOffer | None:
     """Return the least disruptive derivation that resolves errors, or else one that saves money."""
     if not (design.origin.exists and has_derived_architecture(design)) or is_imported(design):
         return None
-    session = start(design)
+    session = start_session(design)
     current = session.evaluation
-    held = _derive(session) or current
-    free = _derive(start(update_origin(design, exists=False))) or held
-    errors, held_errors, free_errors = map(_list_errors, (current, held, free))
+    # An existing cluster's platform, instance types and CIDRs are held, so only counts can change.
+    resized = _derive_again(session) or current
+    as_new = _derive_again(start_session(update_origin(design, exists=False))) or resized
+    current_errors = _list_error_rules(current)
+    resized_errors = _list_error_rules(resized)
+    as_new_errors = _list_error_rules(as_new)
 
-    def offer(evaluation: Evaluation, *, is_needed: bool) -> Derivation:
+    def build_offer(evaluation: Evaluation, *, is_needed: bool) -> NewNodesOffer:
         after = evaluation.design
         transition = build_transition(design, after, session.catalog, None, running=True)
-        return Derivation(evaluation, transition, evaluation is not held, is_needed)
+        releases_nodes = evaluation is not resized
+        return NewNodesOffer(evaluation, transition, releases_nodes, is_needed)
 
-    if free_errors < held_errors:
-        return offer(free, is_needed=True)
-    if held_errors < errors:
-        return offer(held, is_needed=True)
-    is_cheaper = free.bill.total <= min(held.bill.total, current.bill.total) * (1 - _MIN_SAVING)
-    if is_cheaper and free_errors <= errors and free.bill.omits_same_items(current.bill):
-        return offer(free, is_needed=False)
+    # A proper subset resolves some errors and adds none.
+    if as_new_errors < resized_errors:
+        return build_offer(as_new, is_needed=True)
+    if resized_errors < current_errors:
+        return build_offer(resized, is_needed=True)
+    cost_to_beat = min(resized.bill.total, current.bill.total) * (1 - _MIN_SAVING)
+    is_cheaper = as_new.bill.total <= cost_to_beat and as_new.bill.omits_same_items(current.bill)
+    if is_cheaper and as_new_errors.issubset(current_errors):
+        return build_offer(as_new, is_needed=False)
     return None
 
 
-def _derive(session: Session) -> Evaluation | None:
+def _derive_again(session: Session) -> Evaluation | None:
+    """Return the evaluated recommendation for the session's answers, if there is one."""
     try:
         return session.evaluate(session.find_best_design(keep_answers=True).design)
     except AdvisorError:  # no node group of its platform can run a workload
         return None
 
 
-def _list_errors(evaluation: Evaluation) -> set[str]:
+def _list_error_rules(evaluation: Evaluation) -> set[str]:
+    """Return the IDs of the rules that report an error."""
     return {each.rule for each in evaluation.findings.fired if each.severity is Severity.ERROR}

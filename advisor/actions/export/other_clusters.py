@@ -1,8 +1,10 @@
-"""Keep the export of an existing cluster away from the files of any other."""
+"""Say why the export of an imported cluster must not overwrite or join the files at a path.
+
+Each function returns the reason as a sentence, or an empty string if the export may go there.
+"""
 
 from __future__ import annotations
 
-from collections import deque
 from pathlib import Path
 
 import yaml
@@ -39,75 +41,93 @@ def explain_occupied_folder(request: ExportRequest, target: str, path: Path) -> 
     if (earlier := read_earlier_export(path)) is not None:
         other = describe_other_cluster(earlier.design, request.design)
         return f"It holds the export of {other}." if other else ""
-    return "" if target != Tool.TERRAFORM or holds_export(path) else _explain_root_module(path)
+    if target == Tool.TERRAFORM and not holds_export(path):
+        return _explain_root_module(path)
+    return ""
 
 
 def explain_lost_resources(request: ExportRequest, export: Export, path: Path) -> str:
     """Name what only an edited Terraform export defines, which the next apply would destroy."""
     if export.target != Tool.TERRAFORM or not is_edited_output(path, request.store):
         return ""
-    kept = set(list_resource_addresses(export.text.encode(errors="replace")))
-    lost = ", ".join(a for a in list_resource_addresses(read_destination(path)) if a not in kept)
-    return lost and f"It was edited after the export, and a new one lacks {printable(lost, 400)}."
+    new_addresses = set(list_resource_addresses(export.text.encode(errors="replace")))
+    old_addresses = list_resource_addresses(read_destination(path))
+    lost = [address for address in old_addresses if address not in new_addresses]
+    if not lost:
+        return ""
+    return f"It was edited after the export, and a new one lacks {printable(', '.join(lost), 400)}."
 
 
 def _explain_cluster_file(request: ExportRequest, target: str, path: Path) -> str:
+    """Say why an existing file must stay. An earlier export of this cluster may be replaced."""
     file = DiskAccess().read(path)
     if not _may_define_cluster(file):
         return ""
-    is_own, source = is_own_output(path, request.store), request.source
-    problem = ""
+    is_our_export = is_own_output(path, request.store)
+    source = request.source
+    read_error = ""
     if source is not None and source.format == target:
         try:
             request.read_files(source.at(path.parent if target == Tool.TERRAFORM else path))
         except OtherClusterError:
             pass  # it may be an earlier export of the renamed design
         except AdvisorError as error:
-            problem = f"It cannot be read as this cluster. {error.message}"
+            read_error = f"It cannot be read as this cluster. {error.message}"
         else:  # files of the same cluster get here only if they are an earlier export
             if source.text is not None or has_title_line(file.data):
                 return ""
-    return _explain_content(request, target, file, is_own=is_own) or ("" if is_own else problem)
+    if reason := _explain_content(request, target, file, is_our_export=is_our_export):
+        return reason
+    return "" if is_our_export else read_error
 
 
-def _explain_content(request: ExportRequest, target: str, file: InputFile, *, is_own: bool) -> str:
+def _explain_content(
+    request: ExportRequest, target: str, file: InputFile, *, is_our_export: bool
+) -> str:
+    """Say which other design, cluster or tool a file is for."""
     try:
         resolved = resolve(file.name)
         if not resolved.foreign:
             return f'It is the design "{resolved.design().name}".'
-        found = resolved.read(request.catalog)
+        imported = resolved.read(request.catalog)
     except AdvisorError as error:
-        return "" if is_own else f"It cannot be read as this cluster. {error.message}"
-    if other := describe_other_cluster(found.design, request.design):
+        return "" if is_our_export else f"It cannot be read as this cluster. {error.message}"
+    if other := describe_other_cluster(imported.design, request.design):
         return f"It defines {other}."
-    if is_own or (found.source == target and has_title_line(file.data)):
+    if is_our_export or (imported.source == target and has_title_line(file.data)):
         return ""
-    if found.source != target:
-        return f"It defines the cluster for {found.source}, not for {target}."
+    if imported.source != target:
+        return f"It defines the cluster for {imported.source}, not for {target}."
     return "The design was imported from other files, and cannot be edited into it."
 
 
 def _may_define_cluster(file: InputFile) -> bool:
+    """Return whether a file looks like a design or a cluster. Invalid YAML could be either."""
     if file.name.endswith((".md", ".html")):
         return False
     if b"\nschema_version:" in b"\n" + file.data or any(each.detect(file) for each in readers()):
         return True
     try:
         if file.name.endswith((".yaml", ".yml")):
-            deque(yaml.parse(file.data, Loader=LOADER), maxlen=0)
+            for _ in yaml.parse(file.data, Loader=LOADER):
+                pass  # only the syntax matters
     except yaml.YAMLError:
         return True
     return False
 
 
 def _explain_root_module(folder: Path, replaced: str = "") -> str:
-    if not any(each.name != replaced for suffix in SUFFIXES for each in folder.glob(f"*{suffix}")):
+    """Say if the Terraform files in ``folder``, other than ``replaced``, define a cluster."""
+    names = {path.name for suffix in SUFFIXES for path in folder.glob(f"*{suffix}")}
+    if not names - {replaced}:
         return ""
-    reader, module = get_reader(Tool.TERRAFORM), f"The root module {format_path(folder)}/"
+    reader = get_reader(Tool.TERRAFORM)
+    module = f"The root module {format_path(folder)}/"
     try:
-        found = reader.collect_folder(folder, DiskAccess(), Variables())
-        gone = (folder / replaced).resolve()
-        kept = [file for file in found.files if Path(file.name).resolve() != gone] if found else []
-        return f"{module} already defines a cluster." if reader.list_clusters(kept) else ""
+        file_set = reader.collect_folder(folder, DiskAccess(), Variables())
+        files = file_set.files if file_set else ()
+        replaced_path = (folder / replaced).resolve()
+        remaining = [file for file in files if Path(file.name).resolve() != replaced_path]
+        return f"{module} already defines a cluster." if reader.list_clusters(remaining) else ""
     except AdvisorError as error:
         return f"{module} cannot be read. {error.message}"

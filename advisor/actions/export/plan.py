@@ -19,17 +19,17 @@ if TYPE_CHECKING:
 
 
 class Override(Flag):
-    """What the user lets an export go past."""
+    """The safeguards that the user has turned off, as with ``--force`` or ``--overwrite``."""
 
     NOTHING = 0
     ERRORS = auto()
-    """Those of a ``RejectedExport``."""
+    """Export although the design has errors (``RejectedExport``)."""
     OTHER_CLUSTER = auto()
-    """An ``OccupiedDestinationError``."""
+    """Replace another cluster's files (``OccupiedDestinationError``)."""
     FOLDER_EDITS = auto()
-    """A ``FolderEditsError`` or an ``EditedFilesError``."""
+    """Replace edits in an exported folder (``FolderEditsError``, ``EditedFilesError``)."""
     SOURCE_EDITS = auto()
-    """A ``ConflictingEditsError``."""
+    """Replace edits made to the imported files since the import (``ConflictingEditsError``)."""
 
 
 OVERWRITE: Final = Override.OTHER_CLUSTER | Override.FOLDER_EDITS | Override.SOURCE_EDITS
@@ -107,12 +107,14 @@ def plan_export(
     from advisor.actions.export import file, folder  # slow to import
     from advisor.actions.export_history.kept_ingress import find_unsafe_defaults
 
-    path, export = Path(output), result.export
+    path = Path(output)
+    export = result.export
     if write_back is not None:
         if write_back.source.is_copy:
             file.reject_outdated_names(request, export, path)
         return WriteBackExport(result, write_back)
-    is_folder, overwrite = is_directory_output(output), Override.OTHER_CLUSTER in overrides
+    is_folder = is_directory_output(output)
+    overwrite = Override.OTHER_CLUSTER in overrides
     file.check_destination(request, export, path, is_folder=is_folder, overwrite=overwrite)
     if not is_folder:
         return FileExport(result, path)
@@ -130,7 +132,10 @@ def plan_export(
 
 
 def plan_new_base(request: ExportRequest, written: FileExport) -> WriteBack | None:
-    """Return the write-back to save if the export has filled in for the file of an import."""
+    """Return the write-back that links a design to the file just exported over its imported one.
+
+    Saving it makes that file the base of later edits. None if the export went elsewhere.
+    """
     location = request.source.location if request.source else None
     if location is None or Path(location.path).resolve() != written.path.resolve():
         return None
@@ -145,6 +150,7 @@ def plan_new_base(request: ExportRequest, written: FileExport) -> WriteBack | No
 def _plan_write_back(
     request: ExportRequest, target: str, output: str | None, version: str, overrides: Override
 ) -> WriteBack | None:
+    """Return the edits in place, if ``output`` has the files of the imported cluster."""
     if output is None or request.source is None:
         return None
     from advisor.actions.export.file import plan_export_write_back  # slow to import
@@ -156,7 +162,10 @@ def _plan_write_back(
 
 
 def _keep_added_problems(result: ExportResult) -> ExportResult:
-    """The files keep their own errors and add-ons, and a write-back describes its own risks."""
+    """Remove the errors and warnings from ``result`` that the user's changes did not cause.
+
+    The files keep their own errors and add-ons, and a write-back describes its own risks.
+    """
     export = replace(result.export, unsupported_addons=())
     return replace(
         result, export=export, warning="", risks=(), refused=result.added_errors, other_errors=()

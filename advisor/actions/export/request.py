@@ -1,9 +1,9 @@
-"""What decides how an export reaches its destination, for the command line and the wizard."""
+"""Collect the inputs of an export, in one form for the command line and the wizard."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -26,7 +26,9 @@ class ExportRequest:
 
     design: Design
     source: DesignSource | None
+    """The other tool's files that the design was imported from."""
     design_file: Path | None
+    """Where the design is saved, if it is."""
     catalog: Catalog
     evaluator: DesignEvaluator
     environment: Mapping[str, str]
@@ -36,34 +38,34 @@ class ExportRequest:
     opened: Design | None = None
     """The design as it was read from ``design_file``, if it was changed since."""
     digest: str | None = None
-    """Of ``design_file`` at that time. It shows whether someone edits the file meanwhile."""
+    """The digest of ``design_file`` when it was read, to notice an edit made in the meantime."""
     uncreated_folder: Path | None = None
     """The folder whose cluster was not created, as the user has just said."""
 
     @classmethod
     def from_cluster(cls, cluster: Cluster, store: DesignStore) -> ExportRequest:
         """Return the request for a cluster that a command has loaded."""
-        design, context, saved = (
-            cluster.without_manifests.design,
-            cluster.context,
-            cluster.input.saved,
+        design = cluster.without_manifests.design
+        request = cls(
+            design=design,
+            source=None,
+            design_file=None,
+            catalog=cluster.context.catalog,
+            evaluator=cluster.context.evaluate,
+            environment=cluster.options.environment,
+            store=store,
         )
-        design_file = saved.path if saved and cluster.imported is None else None
-        digest = saved.digest if saved else None
-        services = context.catalog, context.evaluate, cluster.options.environment, store
-        if not (cluster.imported or design.origin.location or is_imported(design)):
-            return cls(design, None, design_file, *services, digest=digest)
-        from advisor.actions.editing.cluster_files import ClusterFiles  # slow to import
-        from advisor.actions.editing.design_source import DesignSource, find_design_source
+        if cluster.imported is not None:
+            return _add_loaded_files(request, cluster, cluster.imported.source)
+        if saved := cluster.input.saved:
+            request = replace(request, design_file=saved.path, digest=saved.digest)
+        if design.origin.location or is_imported(design):
+            from advisor.actions.editing.design_source import find_design_source  # slow to import
 
-        text = cluster.original_text().text
-        if cluster.imported is None:
-            found = find_design_source(design, text, design_file, store)
-            return cls(design, found, design_file, *services, digest=digest)
-        text = text if cluster.keeps_source else None
-        source = DesignSource(cluster.imported.source, text, cluster.locate_source())
-        files = ClusterFiles.from_cluster(cluster)
-        return cls(record_baseline(design), source, None, *services, files)
+            imported_text = cluster.original_text().text
+            source = find_design_source(design, imported_text, request.design_file, store)
+            request = replace(request, source=source)
+        return request
 
     @property
     def is_import(self) -> bool:
@@ -85,3 +87,17 @@ class ExportRequest:
     def read_files(self, source: DesignSource) -> ClusterFiles:
         """Read the design's cluster at the location of ``source``. Raises ``AdvisorError``."""
         return source.read_files(self.design, self.catalog, self.evaluator, self.environment)
+
+
+def _add_loaded_files(request: ExportRequest, cluster: Cluster, file_format: str) -> ExportRequest:
+    """Complete the request for a cluster that was read straight from another tool's files."""
+    from advisor.actions.editing.cluster_files import ClusterFiles  # slow to import
+    from advisor.actions.editing.design_source import DesignSource
+
+    imported_text = cluster.original_text().text if cluster.keeps_source else None
+    return replace(
+        request,
+        design=record_baseline(request.design),
+        source=DesignSource(file_format, imported_text, cluster.locate_source()),
+        loaded=ClusterFiles.from_cluster(cluster),
+    )

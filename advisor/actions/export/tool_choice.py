@@ -60,9 +60,9 @@ class ToolOption:
     target: str
     option: Option
     row: OptionRow | None = None
-    """The switch to the target. None if the design stays as it is, or cannot switch.
+    """The preview of a switch to the target. None if the design stays as it is, or cannot switch.
 
-    A switch to another type of control plane has no design, which is derived when it is chosen."""
+    For another type of control plane, the row's design is derived only once it is chosen."""
     result: ExportResult | Literal["deferred"] | None = None
     """The files, even if the target rejects them. Deferred for a target that was ruled out."""
     obstacle: Obstacle | None = None
@@ -77,9 +77,9 @@ class ToolRecommendation(NamedTuple):
 
 def sort_targets(targets: Sequence[str]) -> list[str]:
     """Return the bundled targets in order of preference, and then those of plug-ins."""
-    return [*(tool.value for tool in _MERITS if tool in targets)] + [
-        target for target in targets if target not in _MERITS
-    ]
+    bundled = [tool.value for tool in _MERITS if tool in targets]
+    from_plugins = [target for target in targets if target not in _MERITS]
+    return bundled + from_plugins
 
 
 def describe_target(target: str) -> Option:
@@ -93,10 +93,11 @@ def assess_target(session: Session, target: str) -> ToolOption:
 
     A new design switches to the tool first. An existing cluster keeps the tool that created it.
     """
-    design, tool = session.design, ToolOption(target, describe_target(target))
+    design = session.design
+    tool = ToolOption(target, describe_target(target))
     if target not in _MERITS or target == design.provisioner.tool:
-        return _export(tool, design, session)
-    if is_imported(design) and (unchanged := _export(tool, design, session)).result:
+        return _try_export(tool, design, session)
+    if is_imported(design) and (unchanged := _try_export(tool, design, session)).result:
         return unchanged
     is_eks = design.control_plane.managed
     if target in (SELF_MANAGED_ONLY_TOOLS if is_eks else EKS_ONLY_TOOLS):
@@ -106,7 +107,11 @@ def assess_target(session: Session, target: str) -> ToolOption:
     row = session.preview(TOOL_QUESTION, target)
     if row.design is None:
         return replace(tool, obstacle=Obstacle("not possible", row.refused))
-    errors = (f for f in row.new_problems if f.severity is Severity.ERROR or f.rule in _NOT_BUILT)
+    errors = (
+        finding
+        for finding in row.new_problems
+        if finding.severity is Severity.ERROR or finding.rule in _NOT_BUILT
+    )
     obstacle = (
         _find_architecture_change(tool.option.label, design, row.design)
         or _explain_errors([*errors])
@@ -114,21 +119,27 @@ def assess_target(session: Session, target: str) -> ToolOption:
     )
     if obstacle:
         return replace(tool, row=row, result="deferred", obstacle=obstacle)
-    return _export(replace(tool, row=row), row.design, session)
+    return _try_export(replace(tool, row=row), row.design, session)
 
 
-def _export(tool: ToolOption, design: Design, session: Session) -> ToolOption:
+def _try_export(tool: ToolOption, design: Design, session: Session) -> ToolOption:
+    """Return ``tool`` with its export of ``design``, and any error as its obstacle."""
     try:
         result = export_and_check_design(tool.target, design, session.catalog, session.evaluate)
     except AdvisorError as error:
         explanation = f"{error.message} {error.hint}".rstrip()
         return replace(tool, obstacle=Obstacle("cannot build it", explanation))
     # What AWS rejects says nothing about the tool.
-    own = [f for f in result.refused if any(r.tool == tool.target for r in f.refused_by)]
-    return replace(tool, result=result, obstacle=_explain_errors(own))
+    tool_errors = [
+        finding
+        for finding in result.refused
+        if any(refusal.tool == tool.target for refusal in finding.refused_by)
+    ]
+    return replace(tool, result=result, obstacle=_explain_errors(tool_errors))
 
 
 def _explain_errors(errors: Sequence[Finding]) -> Obstacle | None:
+    """Return the first error as an obstacle. A value that is yet to be filled in is none."""
     first = next((error for error in errors if error.rule not in PLACEHOLDER_RULES), None)
     if first is None:
         return None
@@ -138,6 +149,7 @@ def _explain_errors(errors: Sequence[Finding]) -> Obstacle | None:
 
 
 def _explain_needed_control_plane(label: str, *, is_eks: bool) -> Obstacle:
+    """Return the obstacle of a tool that needs EKS if ``is_eks``, or else a self-managed setup."""
     needed = "Amazon EKS" if is_eks else "self-managed"
     return Obstacle(
         "needs EKS" if is_eks else "self-managed only",
@@ -146,32 +158,48 @@ def _explain_needed_control_plane(label: str, *, is_eks: bool) -> Obstacle:
 
 
 def _find_architecture_change(label: str, before: Design, after: Design) -> Obstacle | None:
+    """Return the first architecture answer that a switch of tools changes, as an obstacle."""
     if before.control_plane.managed != after.control_plane.managed:
         return _explain_needed_control_plane(label, is_eks=after.control_plane.managed)
     for decision, pool in list_architecture_questions(before):
         if pool is not None or decision is TOOL_QUESTION:
             continue
-        old, new = (decisions.get_answer(decision, design) for design in (before, after))
-        is_lost = is_option_possible(decision, old, before) > is_option_possible(
-            decision, old, after
-        )
-        if old != new or is_lost:
-            title = lower_first_word(decision.title)
-            answer = decisions.label(decision.path, old)
-            if old != new and _is_displaced_by_tool(before, decision.path):
-                restored = decisions.label(decision.path, new)
-                explanation = f'Choosing {label} restores your earlier {title}, "{restored}".'
-                return Obstacle(_name_change(decision, new), explanation)
-            wanted = f'"{decisions.label(decision.path, new)}"' if old != new else "another one"
-            return Obstacle(
-                _name_change(decision, new if old != new else None),
-                f'To use {label}, the {title} would have to change from "{answer}" to {wanted}.',
-            )
+        if obstacle := _find_answer_change(label, decision, before, after):
+            return obstacle
     return None
 
 
+def _find_answer_change(
+    label: str, decision: Decision, before: Design, after: Design
+) -> Obstacle | None:
+    """Return the obstacle if the tool called ``label`` changes or rules out one answer."""
+    old = decisions.get_answer(decision, before)
+    new = decisions.get_answer(decision, after)
+    if old == new and not _is_ruled_out(decision, old, before, after):
+        return None
+    title = lower_first_word(decision.title)
+    old_label = decisions.label(decision.path, old)
+    needed = f'To use {label}, the {title} would have to change from "{old_label}"'
+    if old == new:
+        return Obstacle(_name_change(decision, None), f"{needed} to another one.")
+    summary = _name_change(decision, new)
+    new_label = decisions.label(decision.path, new)
+    if _is_displaced_by_tool(before, decision.path):
+        return Obstacle(summary, f'Choosing {label} restores your earlier {title}, "{new_label}".')
+    return Obstacle(summary, f'{needed} to "{new_label}".')
+
+
+def _is_ruled_out(decision: Decision, answer: object, before: Design, after: Design) -> bool:
+    """Return whether an answer is possible ``before`` the switch of tools, but not ``after``."""
+    was_possible = is_option_possible(decision, answer, before)
+    return was_possible and not is_option_possible(decision, answer, after)
+
+
 def _find_added_nat_gateways(label: str, row: OptionRow) -> Obstacle | None:
-    """Cluster API accepts the answer of a single NAT gateway, but builds one in each AZ."""
+    """Return the obstacle if the tool builds more NAT gateways than the user chose.
+
+    Cluster API accepts the answer of a single NAT gateway, but builds one in each AZ.
+    """
     if row.evaluation is None or row.baseline.design.network.nat.mode is not NatMode.SINGLE:
         return None
     built = row.evaluation.plan.resources.count(ResourceKind.NAT_GATEWAY)
@@ -180,13 +208,14 @@ def _find_added_nat_gateways(label: str, row: OptionRow) -> Obstacle | None:
 
 
 def _name_change(decision: Decision, new: object) -> str:
-    """Most labels, such as "None", mean nothing without their question, so that is named."""
+    """Summarize a changed answer by its question, since a label such as "None" says too little."""
     if decision.path == "etcd.topology" and new is not None:
         return f"uses {decisions.label(decision.path, new).lower()} etcd"
     return f"changes the {lower_first_word(decision.title)}"
 
 
 def _is_displaced_by_tool(design: Design, path: str) -> bool:
+    """Return whether choosing the current tool replaced the user's earlier answer at ``path``."""
     entry = design.origin.set_aside.get(TOOL_QUESTION.path)
     return entry is not None and path in entry.values
 
@@ -205,23 +234,23 @@ def recommend_tool(tools: Sequence[ToolOption], current: Evaluation) -> ToolReco
 
     Cost does not decide, because a tool costs less only by leaving out part of the design.
     """
-    candidates = {
-        Candidate(tool.option.label, (tool.row and tool.row.evaluation) or current): tool.target
-        for tool in tools
-        if tool.obstacle is None and tool.target in _MERITS
-    }
-    own = current.design.provisioner.tool
-    if is_imported(current.design) and own in candidates.values():
+    target_by_candidate: dict[Candidate, str] = {}
+    for tool in tools:
+        if tool.obstacle is None and tool.target in _MERITS:
+            switched = tool.row.evaluation if tool.row else None
+            target_by_candidate[Candidate(tool.option.label, switched or current)] = tool.target
+    current_tool = current.design.provisioner.tool
+    if is_imported(current.design) and current_tool in target_by_candidate.values():
         reason = (
             "This tool created the cluster, so your changes can go into the files that you have."
         )
-        return ToolRecommendation(own.value, reason)
-    if not candidates:
+        return ToolRecommendation(current_tool.value, reason)
+    if not target_by_candidate:
         return None
-    ranked = [*candidates]
-    best, failed = choose(ranked, by_cost=False)
-    first, winner = ranked[0], best[0]
-    reason = describe_merit(Tool(candidates[winner]), winner.evaluation.design)
-    if first is not winner:
-        reason += f" {explain_choice(winner, first, failed[first], 'It')}"
-    return ToolRecommendation(candidates[winner], reason)
+    ranked = [*target_by_candidate]
+    best, failed_criteria = choose(ranked, by_cost=False)
+    preferred, winner = ranked[0], best[0]
+    reason = describe_merit(Tool(target_by_candidate[winner]), winner.evaluation.design)
+    if preferred is not winner:
+        reason += f" {explain_choice(winner, preferred, failed_criteria[preferred], 'It')}"
+    return ToolRecommendation(target_by_candidate[winner], reason)

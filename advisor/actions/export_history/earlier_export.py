@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Final
 
 from advisor.actions.export_history.changes import ExportUpdate, plan_export_update
 from advisor.actions.export_history.merged_folder import join_export_records, join_folder_records
@@ -30,6 +31,8 @@ from advisor.store.output_folder import (
     read_record,
 )
 
+_STACK_TEMPLATES: Final = ("aws/*.yaml", "*-endpoints.yaml")
+
 
 @dataclass(frozen=True, slots=True)
 class EarlierExport:
@@ -37,13 +40,15 @@ class EarlierExport:
 
     folder: Path
     files: FolderRecord | None
+    """The digests of the folder's generated files."""
     record: ExportRecord | None
+    """The design and the history of the last export."""
     merged_sides: Sequence[Mapping[str, str]] = ()
     """After a merge, the text of the files as each side generated them."""
 
     @property
     def digests(self) -> Mapping[str, str]:
-        """Of the generated files, by name."""
+        """The digest of each generated file, by name."""
         return self.files.digests.get(KIND, {}) if self.files else {}
 
     @property
@@ -53,14 +58,14 @@ class EarlierExport:
 
     def list_files(self) -> list[str]:
         """Return the recorded files, and the templates that an export without a record left."""
-        digests = self.files.digests.values() if self.files else ()
-        templates = (
-            file.relative_to(self.folder).as_posix()
-            for cluster in ("", f"{REGIONS_FOLDER}*/")
-            for pattern in ("aws/*.yaml", "*-endpoints.yaml")
-            for file in self.folder.glob(cluster + pattern)
-        )
-        return [*(name for names in digests for name in names), *self.retired_files, *templates]
+        names = list(self.retired_files)
+        if self.files:
+            for digests in self.files.digests.values():
+                names += digests
+        for pattern in _STACK_TEMPLATES:
+            paths = (*self.folder.glob(pattern), *self.folder.glob(f"{REGIONS_FOLDER}*/{pattern}"))
+            names += (path.relative_to(self.folder).as_posix() for path in paths)
+        return names
 
 
 def read_earlier_state(
@@ -77,8 +82,8 @@ def read_earlier_state(
         files = read_record(folder)
         record = parse_record(files.export, folder) if files and files.export else None
         if files and record and design and KIND not in files.contents:
-            found = read_folder_files(folder, list(files.digests.get(KIND, {})))
-            files = recover_content_digests(files, found, record, design, catalog)
+            on_disk = read_folder_files(folder, list(files.digests.get(KIND, {})))
+            files = recover_content_digests(files, on_disk, record, design, catalog)
         return EarlierExport(folder, files, record)
     except DamagedRecordError:
         if not overwrite:
@@ -88,39 +93,46 @@ def read_earlier_state(
 
 def recover_content_digests(
     files: FolderRecord,
-    found: Mapping[str, bytes],
+    on_disk: Mapping[str, bytes],
     record: ExportRecord,
     design: Design,
     catalog: Catalog,
 ) -> FolderRecord:
-    """Return the record of an earlier release, completed for the changed files among ``found``.
+    """Add the digests that recognize a reformatted file, which earlier releases did not record.
 
-    Its design is exported again. A file that this release writes otherwise still counts as edited.
+    They come from exporting the recorded design again. A file that this release generates
+    differently gets none, and so counts as edited.
     """
-    changed = [
+    changed_names = [
         name
-        for name, data in found.items()
+        for name, data in on_disk.items()
         if name.endswith(FORMATTED_SUFFIXES) and not files.has_bytes(KIND, name, data)
     ]
-    if not changed or KIND in files.contents:
+    if not changed_names or KIND in files.contents:
         return files
-    contents = {}
-    # The export before the last one had most of the files that are left over.
+    content_digests = {}
+    # Files that the last export dropped mostly come from the one before it.
     for export in filter(None, (record.before, record)):
-        with suppress(AdvisorError):
+        try:
             texts = generate_again(export, design, catalog, list(files.digests[KIND]))
-            for name in texts.keys() & changed:
-                data = texts[name].encode()
-                digest = compute_content_digest(name, data)
-                is_same = export is record and digest == compute_content_digest(name, found[name])
-                if digest and (is_same or files.has_bytes(KIND, name, data)):
-                    contents[name] = digest
-    return files._replace(contents={**files.contents, KIND: contents})
+        except AdvisorError:
+            continue
+        for name in texts.keys() & changed_names:
+            generated = texts[name].encode()
+            digest = compute_content_digest(name, generated)
+            matches_record = files.has_bytes(KIND, name, generated)
+            matches_file = export is record and digest == compute_content_digest(
+                name, on_disk[name]
+            )
+            if digest and (matches_record or matches_file):
+                content_digests[name] = digest
+    return files._replace(contents={**files.contents, KIND: content_digests})
 
 
 def read_earlier_export(folder: Path) -> ExportRecord | None:
     """Return the record of the export in ``folder``; None if it has no readable one."""
-    files = next(iter(_read_merged_records(folder)), None) or read_record(folder, overwrite=True)
+    sides = _read_merged_records(folder)
+    files = sides[0] if sides else read_record(folder, overwrite=True)
     with suppress(DamagedRecordError):
         return parse_record(files.export, folder) if files and files.export else None
     return None
@@ -129,7 +141,7 @@ def read_earlier_export(folder: Path) -> ExportRecord | None:
 def repeat_export(
     export: Export, record: ExportRecord, catalog: Catalog, earlier_files: Sequence[str]
 ) -> ExportUpdate:
-    """Adapt ``export`` to the folder as it was before the export of ``record``."""
+    """Give ``export`` the same steps and warnings that the export of ``record`` got."""
     before = record.before
     export = replace(export, change_warnings=record.warnings)
     return plan_export_update(
@@ -144,6 +156,7 @@ def read_folder_files(folder: Path, names: Sequence[str]) -> dict[str, bytes]:
 
 
 def _read_merged_records(folder: Path) -> list[FolderRecord]:
+    """Return both sides of a merge conflict in the folder's record; empty without a conflict."""
     path = folder / RECORD
     if not path.is_file() or path.stat().st_size > MAX_RECORD_BYTES:
         return []
@@ -153,6 +166,7 @@ def _read_merged_records(folder: Path) -> list[FolderRecord]:
 def _join_sides(
     folder: Path, sides: Sequence[FolderRecord], design: Design, catalog: Catalog
 ) -> EarlierExport:
+    """Combine the exports of two merged branches into one earlier export."""
     ours, theirs = (parse_record(side.export, folder) for side in sides)
     if (ours.target, ours.design.name) != (theirs.target, theirs.design.name):
         raise DamagedRecordError(folder, "a merge has left the exports of two clusters in it")
@@ -168,7 +182,10 @@ def _join_sides(
 def generate_again(
     record: ExportRecord, design: Design, catalog: Catalog, names: Sequence[str]
 ) -> dict[str, str]:
-    """Return the text of the files of ``record``. ``design`` is the present one."""
+    """Return the text of each file as the export of ``record`` generated it.
+
+    ``design`` supplies any pod shapes that the record lacks, and ``names`` has the folder's files.
+    """
     export = writing.export(record.target, record.restore_design(design), catalog)
     export = replace(
         export,

@@ -1,4 +1,7 @@
-"""What the placeholders of an earlier export say about whether it was deployed."""
+"""Decide whether a folder's earlier export was never deployed, judging by its placeholders.
+
+A placeholder is an example value that the user must replace. An export that has any is a draft.
+"""
 
 from __future__ import annotations
 
@@ -26,24 +29,33 @@ def export_earlier_draft(earlier: EarlierExport, catalog: Catalog) -> Export | N
 def is_first_cluster(
     folder: Path, draft: Export | None, changes: ExportChanges, *, is_uncreated: bool
 ) -> bool:
-    """Return whether ``changes`` need a new cluster, and no earlier one needs protecting from them.
+    """Return whether this export counts as the folder's first, which has no earlier history.
+
+    That is the case if ``changes`` need a new cluster, but no earlier cluster exists.
 
     Args:
         draft: The last export to ``folder``, if it had values to fill in.
         is_uncreated: Whether the user has said that the cluster was not created. For a complete
-            folder, this frees only the name, since owners of running clusters also answer so to
-            get other nodes.
+            folder, that counts only if the name changes, because owners of running clusters also
+            give this answer to have their nodes chosen again.
     """
-    fixed = {change.path for change in changes.fixed_fields}
-    if is_uncreated and "name" in fixed:
+    fixed_paths = {change.path for change in changes.fixed_fields}
+    if is_uncreated and "name" in fixed_paths:
         return True
-    if draft is None or not fixed:
+    if draft is None or not fixed_paths:
         return False
-    filled = [
-        each for each in draft.placeholders if any(path.startswith(each.field) for path in fixed)
+    filled_placeholders = [
+        placeholder
+        for placeholder in draft.placeholders
+        if any(path.startswith(placeholder.field) for path in fixed_paths)
     ]
     if is_uncreated:
-        return bool(filled) or any(each.stops_scripts for each in draft.placeholders)
+        return bool(filled_placeholders) or any(
+            placeholder.stops_scripts for placeholder in draft.placeholders
+        )
     # No cluster runs with an example such as the kops state store, unless its files were edited.
-    main = read_folder_files(folder, [draft.file]).get(draft.file, b"")
-    return any(each.text and each.text.encode() in main for each in filled)
+    main_file = read_folder_files(folder, [draft.file]).get(draft.file, b"")
+    return any(
+        placeholder.text and placeholder.text.encode() in main_file
+        for placeholder in filled_placeholders
+    )

@@ -38,13 +38,14 @@ class ExportRecord:
     has_shapes: bool = True
     """Whether ``design`` has its pod shapes. Earlier releases left them out."""
     version_warning: str = ""
-    """Like ``estimate``, it depends on the day of the export, and so cannot be generated again."""
+    """The README's warning of an expired Kubernetes version, which depends on the export's date."""
     estimate: str = ""
+    """The README's sentence on cost, which depends on the prices at the time."""
     kops_release: str = ""
-    """What a kops export was written for. The design may leave that to the default of the day."""
+    """The kops release that the files are for, which the design need not name."""
 
     def restore_design(self, present: Design) -> Design:
-        """Return the exported design. Shapes that were not recorded are those of ``present``."""
+        """Return the exported design, with the pod shapes of ``present`` if none were recorded."""
         if self.has_shapes:
             return self.design
         return _replace_shapes(self.design, present.workload.shapes)
@@ -81,11 +82,13 @@ def serialize_record(record: ExportRecord) -> dict[str, Any]:
 
 
 def _replace_shapes(design: Design, shapes: tuple[PodShape, ...]) -> Design:
+    """Return ``design`` with other pod shapes, the summaries of its loaded manifests."""
     workload = design.workload.model_copy(update={"shapes": shapes})
     return design.model_copy(update={"workload": workload})
 
 
 def _reduce_design(design: Design) -> Design:
+    """Remove what the record does not need: links to imported files, and how it was answered."""
     # The imported file can be large, and a local path does not belong in Git.
     links = ("baseline", "location", "written", "file", "sha256")
     answers = ("exists", *RECORD_FIELDS)
@@ -103,20 +106,20 @@ def parse_record(data: Any, folder: Path) -> ExportRecord:
         design = read_design("\n".join(data["design"]), "design")
         target = str(data["target"])
         return ExportRecord(
-            target,
-            design if is_imported(design) else convert_to_target(design, target),
-            tuple(map(_parse_entry, data["history"].splitlines())),
-            {name: parse_record(region, folder) for name, region in data["regions"].items()},
+            target=target,
+            design=design if is_imported(design) else convert_to_target(design, target),
+            history=tuple(map(_parse_entry, data["history"].splitlines())),
+            regions={name: parse_record(each, folder) for name, each in data["regions"].items()},
             # An earlier release did not record whether it had edited an imported file.
-            bool(data.get("holds_design", not is_imported(design))),
-            tuple(data.get("edited_fields", "").splitlines()),
-            tuple(data.get("retired_files", "").splitlines()),
-            tuple(data.get("warnings", "").splitlines()),
-            parse_record(data["before"], folder) if "before" in data else None,
-            bool(data.get("has_shapes")),
-            str(data.get("version_warning", "")),
-            str(data.get("estimate", "")),
-            str(data.get("kops_release", "")),
+            holds_design=bool(data.get("holds_design", not is_imported(design))),
+            edited_fields=tuple(data.get("edited_fields", "").splitlines()),
+            retired_files=tuple(data.get("retired_files", "").splitlines()),
+            warnings=tuple(data.get("warnings", "").splitlines()),
+            before=parse_record(data["before"], folder) if "before" in data else None,
+            has_shapes=bool(data.get("has_shapes")),
+            version_warning=str(data.get("version_warning", "")),
+            estimate=str(data.get("estimate", "")),
+            kops_release=str(data.get("kops_release", "")),
         )
     except (AdvisorError, AttributeError, KeyError, RecursionError, TypeError, ValueError):
         problem = "its design is damaged, or was written by a newer release"
@@ -124,10 +127,13 @@ def parse_record(data: Any, folder: Path) -> ExportRecord:
 
 
 def _format_entry(entry: HistoryEntry) -> str:
-    flags = "changed" if entry.has_changed else "", "" if entry.is_current else "retired"
-    return "|".join((entry.kind, entry.digest, *flags, entry.name))
+    """Format a history entry as ``kind|digest|changed|retired|name``, with unset flags empty."""
+    changed = "changed" if entry.has_changed else ""
+    retired = "" if entry.is_current else "retired"
+    return "|".join((entry.kind, entry.digest, changed, retired, entry.name))
 
 
 def _parse_entry(line: str) -> HistoryEntry:
+    """Read a line of ``_format_entry``."""
     kind, digest, changed, retired, name = line.split("|", 4)
     return HistoryEntry(kind, name, digest, bool(changed), not retired)

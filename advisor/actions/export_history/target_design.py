@@ -26,17 +26,18 @@ def convert_to_target(design: Design, target: str) -> Design:
 def convert_node_groups_to_tool(design: Design) -> Design:
     """Return ``design`` with the node groups that an export to or from kops creates instead.
 
-    Only a reading of a folder does this. In its design, a new type would change the folder's steps.
+    Use this to evaluate a folder. Do not store the result, because the next export would take the
+    other kinds of node groups for an edit.
     """
     if design.control_plane.managed or is_imported(design):
         return design
     tool, engine = design.provisioner.tool, design.autoscaling.engine
-    others = (PoolKind.SELF_MANAGED, PoolKind.MACHINE_DEPLOYMENT, PoolKind.MACHINE_POOL)
-    foreign = others if tool is Tool.KOPS else (PoolKind.KOPS,)
+    non_kops_kinds = (PoolKind.SELF_MANAGED, PoolKind.MACHINE_DEPLOYMENT, PoolKind.MACHINE_POOL)
+    kinds_to_convert = non_kops_kinds if tool is Tool.KOPS else (PoolKind.KOPS,)
 
-    def convert(pool: NodePool) -> dict[str, object]:
+    def convert_group(pool: NodePool) -> dict[str, object]:
         kind = convert_node_group_kind(pool, tool, False, engine)
-        return {"kind": kind} if pool.kind in foreign else {}
+        return {"kind": kind} if pool.kind in kinds_to_convert else {}
 
-    changes = patch_all_node_groups(design, convert)
+    changes = patch_all_node_groups(design, convert_group)
     return paths.replace(design, changes) if changes else design

@@ -19,35 +19,42 @@ _COMMENT: Final = re.compile(r"^ *#.*\n| {2,}# .*", re.MULTILINE)
 
 
 def find_unwritten_fields(transition: Transition, export: Export) -> tuple[str, ...]:
-    """Return the fields that the target lacks, or writes alike for their old and new values."""
-    design, found = export.design, []
+    """Return the changed fields that make no difference to the target's files.
+
+    Each candidate is tested by exporting the design again with the field's old value.
+    """
+    design = export.design
+    unwritten_paths = []
     assert design is not None, "only the export of a design is compared with an earlier one"
-    doubtful = {field.path for field in export.coverage if field.state is not State.EXPRESSED}
-    # The earlier kind may be that of another tool, which the export has replaced by the new one.
-    doubtful.update(f"nodes.pools[{pool.name}].kind" for pool in design.nodes.pools)
-    doubtful.discard("provisioner.version")  # another release makes other nodes of the same files
+    candidates = {field.path for field in export.coverage if field.state is not State.EXPRESSED}
+    # An export converts each node group to its own kind, so a changed kind may have no effect.
+    candidates.update(f"nodes.pools[{pool.name}].kind" for pool in design.nodes.pools)
+    # Another release of the tool replaces nodes even if the files stay the same.
+    candidates.discard("provisioner.version")
     for update in transition.updates:
-        if update.path not in doubtful or not _needs_changed_file(update, export.target):
+        if update.path not in candidates or not _needs_changed_file(update, export.target):
             continue
-        old = paths.get_plain(transition.before, update.path)
+        old_value = paths.get_plain(transition.before, update.path)
         try:
-            reverted = apply_changes(design, {update.path: old})
+            reverted = apply_changes(design, {update.path: old_value})
             without_change = writing.export(export.target, reverted, transition.catalog)
         except AdvisorError:
             continue  # the old value does not fit the other changes, so the warning stays
         if _read_settings(without_change) == _read_settings(export):
-            found.append(update.path)
+            unwritten_paths.append(update.path)
             design = reverted
-    return tuple(found)
+    return tuple(unwritten_paths)
 
 
 def _needs_changed_file(update: FieldUpdate, target: str) -> bool:
+    """Return whether a field replaces nodes, but only if it changes one of the target's files."""
     if update.behavior not in (UpdateBehavior.ROLLS, UpdateBehavior.NEW_GROUP):
         return False
     # The other targets have a step that replaces nodes for the pod network, whatever the files say.
-    is_of_network = update.replaces_workers and not update.replaces_control_plane
-    return target == "eksctl" or not is_of_network
+    is_pod_network_change = update.replaces_workers and not update.replaces_control_plane
+    return target == "eksctl" or not is_pod_network_change
 
 
 def _read_settings(export: Export) -> dict[str, str]:
+    """Return the text of the target's own files without their comments."""
     return {name: _COMMENT.sub("", text) for name, text in get_own_files(export).items()}

@@ -7,14 +7,10 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from advisor.actions.export.file_effects import FileEffects, describe_file_effects
-from advisor.actions.export_history.changes import (
-    ExportChanges,
-    FieldChange,
-    describe_new_cluster,
-    read_difference,
-    widen_change,
-)
+from advisor.actions.export.effect_wording import describe_file_effects
+from advisor.actions.export.file_effects import FileEffects
+from advisor.actions.export_history.changes import ExportChanges, describe_new_cluster
+from advisor.actions.export_history.field_changes import FieldChange, read_difference, widen_change
 from advisor.changes.disruptions import describe_disruptions
 from advisor.changes.update_behavior import UpdateBehavior
 from advisor.formats.exporting.folder import README

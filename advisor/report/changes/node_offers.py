@@ -9,10 +9,10 @@ from advisor.report.wording.totals import format_monthly_total
 from advisor.text import format_dollars
 
 if TYPE_CHECKING:
-    from advisor.actions.export.node_offers import Derivation, KeptNodes
+    from advisor.actions.export.node_offers import KeptNodesOffer, NewNodesOffer
 
 
-def describe_kept_nodes(offer: KeptNodes) -> str:
+def describe_kept_nodes(offer: KeptNodesOffer) -> str:
     """Say why the nodes would be replaced, and what keeping them costs."""
     total = format_monthly_total(offer.evaluation.bill, format_dollars)
     return (
@@ -21,7 +21,7 @@ def describe_kept_nodes(offer: KeptNodes) -> str:
     )
 
 
-def format_kept_nodes(offer: KeptNodes, reference: str, screen: Screen) -> list[str]:
+def format_kept_nodes(offer: KeptNodesOffer, reference: str, screen: Screen) -> list[str]:
     """Return the offer with the command that takes it."""
     answers = (word for key, text in offer.answers for word in ("--answer", f"{key}={text}"))
     arguments = ("ask", reference, *answers, "--keep-answers", "--no-input")
@@ -31,7 +31,7 @@ def format_kept_nodes(offer: KeptNodes, reference: str, screen: Screen) -> list[
     ]
 
 
-def format_derivation(offer: Derivation, reference: str, screen: Screen) -> list[str]:
+def format_derivation(offer: NewNodesOffer, reference: str, screen: Screen) -> list[str]:
     """Return the offer with the command that takes it."""
     total = format_monthly_total(offer.evaluation.bill, format_dollars)
     if not offer.releases_nodes:

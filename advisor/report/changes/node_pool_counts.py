@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from advisor.actions.export_history.changes import FieldChange
+from advisor.actions.export_history.field_changes import FieldChange
 from advisor.model.derived_fields import NODE_GROUPS
 from advisor.model.design import Design
 from advisor.model.text import printable

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from advisor.actions.export.file_effects import FileEffects, describe_file_effects
+from advisor.actions.export.effect_wording import describe_file_effects
+from advisor.actions.export.file_effects import FileEffects
 from advisor.actions.export.folder_files import are_only_readmes
 from advisor.changes import Loss, LossKind
 from advisor.changes.disruptions import describe_disruptions, find_risks

@@ -11,7 +11,8 @@ from advisor.actions.export.design_file import DesignPlace, FolderEditsError, pl
 from advisor.actions.export.file_effects import Count, FileEffects
 from advisor.actions.export.folder import FolderUpdate
 from advisor.actions.export.node_offers import offer_deriving_again, offer_keeping_nodes
-from advisor.actions.export_history.changes import ExportChanges, FieldChange, read_difference
+from advisor.actions.export_history.changes import ExportChanges
+from advisor.actions.export_history.field_changes import FieldChange, read_difference
 from advisor.actions.export_history.record import ExportRecord, parse_record, serialize_record
 from advisor.catalog import bundled
 from advisor.changes import Loss, LossKind

@@ -7,7 +7,8 @@ import pytest
 from advisor import presets
 from advisor.actions.export import plan
 from advisor.actions.export.design import ExportResult
-from advisor.actions.export.file_effects import Count, FileEffects, describe_file_effects
+from advisor.actions.export.effect_wording import describe_file_effects
+from advisor.actions.export.file_effects import Count, FileEffects
 from advisor.changes.update_behavior.classification import classify_field
 from advisor.formats.writing import Export
 from advisor.model import paths

@@ -12,13 +12,12 @@ from advisor.actions.export.folder_files import _list_added_files
 from advisor.actions.export_history.added_zones import keep_cluster_subnets
 from advisor.actions.export_history.changes import (
     NEW_CLUSTER_FILE,
-    FieldChange,
     _list_files_in,
-    describe_difference,
     plan_export_update,
     restrict_to_new_cluster,
 )
 from advisor.actions.export_history.earlier_export import EarlierExport
+from advisor.actions.export_history.field_changes import FieldChange, describe_difference
 from advisor.actions.export_history.record import ExportRecord
 from advisor.actions.export_history.unwritten_fields import _needs_changed_file
 from advisor.actions.loading.exported_files import _add_creator_entry

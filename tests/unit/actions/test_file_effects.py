@@ -5,12 +5,8 @@ from functools import cache
 import pytest
 
 from advisor import presets
-from advisor.actions.export.file_effects import (
-    Count,
-    FileEffects,
-    describe_file_effects,
-    find_file_effects,
-)
+from advisor.actions.export.effect_wording import describe_file_effects
+from advisor.actions.export.file_effects import Count, FileEffects, find_file_effects
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.exporting.folder import list_files_with_readme

@@ -9,8 +9,9 @@ import pytest
 from advisor import api, presets
 from advisor.actions.editing.edit_effects import EditEffects
 from advisor.actions.editing.rollout_script import build_rollout_script
-from advisor.actions.export.file_effects import Count, FileEffects, describe_file_effects
-from advisor.actions.export.node_offers import Derivation, KeptNodes
+from advisor.actions.export.effect_wording import describe_file_effects
+from advisor.actions.export.file_effects import Count, FileEffects
+from advisor.actions.export.node_offers import KeptNodesOffer, NewNodesOffer
 from advisor.actions.export_history.record import ExportRecord, parse_record, serialize_record
 from advisor.actions.loading.exported_files import _add_creator_entry, _merge_edits
 from advisor.actions.loading.folder_design import read_folder_design
@@ -182,7 +183,7 @@ def test_effects_of_edited_files(effects, words):
     },
 )
 def test_an_offer_says_why_and_what_it_takes(changes, releases, is_needed, words):
-    offer = Derivation(get_context().evaluate(BASE), change(changes), releases, is_needed)
+    offer = NewNodesOffer(get_context().evaluate(BASE), change(changes), releases, is_needed)
     text = " ".join(" ".join(format_derivation(offer, "shop", Screen(200))).split())
     assert words in text
     assert ("That " in text) == bool(changes)
@@ -191,7 +192,7 @@ def test_an_offer_says_why_and_what_it_takes(changes, releases, is_needed, words
 
 
 def test_the_offer_to_keep_the_nodes_has_its_command():
-    offer = KeptNodes((("pool-types:web", "m6i.large"),), get_context().evaluate(BASE))
+    offer = KeptNodesOffer((("pool-types:web", "m6i.large"),), get_context().evaluate(BASE))
     text = " ".join(" ".join(format_kept_nodes(offer, "shop", Screen(200))).split())
     assert text.startswith("None of your answers needs new nodes")
     assert text.endswith("ask shop --answer pool-types:web=m6i.large --keep-answers --no-input")

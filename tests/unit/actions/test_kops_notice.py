@@ -6,7 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from advisor.actions.export.file_effects import describe_file_effects, find_file_effects
+from advisor.actions.export.effect_wording import describe_file_effects
+from advisor.actions.export.file_effects import find_file_effects
 from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export

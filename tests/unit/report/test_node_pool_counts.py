@@ -3,7 +3,7 @@
 import pytest
 
 from advisor import presets
-from advisor.actions.export_history.changes import FieldChange
+from advisor.actions.export_history.field_changes import FieldChange
 from advisor.report.changes.node_pool_counts import name_exported_setting, omit_repeated_minimums
 
 WORKERS = "nodes.pools[workers]"

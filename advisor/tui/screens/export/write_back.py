@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from advisor.actions.editing.rollout_script import build_rollout_script
 from advisor.actions.editing.write_back import ConflictingEditsError, WriteBack
-from advisor.actions.export_history.changes import label_value
+from advisor.actions.export_history.field_changes import label_value
 from advisor.actions.opened.cluster import FilesChangedError
 from advisor.actions.opened.pending_edits import overlaps
 from advisor.decisions.wording.field_titles import name_setting
