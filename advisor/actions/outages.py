@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
+from advisor.actions.fix.repair import assess_changes
 from advisor.actions.problem_order import accepts_outage, list_failed_scenarios
-from advisor.actions.repair import assess_changes
 from advisor.evaluate import Evaluation
 from advisor.plan import has_known_instances
 from advisor.scenarios import Outcome, ScenarioId, ScenarioResult

@@ -10,14 +10,10 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
-from advisor.actions.finding_fix import (
-    NEEDS_MANUAL_DECISION,
-    NEEDS_UPGRADE_PLAN,
-    changes_minor_version,
-    explain_unapplied,
-)
+from advisor.actions.editing.rollout_risks import NEEDS_UPGRADE_PLAN, changes_minor_version
+from advisor.actions.fix.finding_fix import NEEDS_MANUAL_DECISION, explain_unapplied
+from advisor.actions.fix.repair import FixProposer, Repair
 from advisor.actions.problem_order import ProblemKind, RankedProblem, rank_problems
-from advisor.actions.repair import FixProposer, Repair
 from advisor.changes import Loss, list_losses
 from advisor.changes.edit_facts import InspectEdit
 from advisor.changes.guards import build_transition

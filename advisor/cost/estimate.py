@@ -59,17 +59,6 @@ PRICERS_BY_KIND: Final[
 }
 """The pricing function of each kind that has a fixed charge. Usage is priced by its meter."""
 
-METERED_ONLY: Final = frozenset(
-    {
-        ResourceKind.SNAPSHOT,
-        ResourceKind.FILE_SYSTEM,
-        ResourceKind.BUCKET,
-        ResourceKind.LOG_GROUP,
-        ResourceKind.METRICS,
-        ResourceKind.DATA_TRANSFER,
-    }
-)
-"""Resource kinds that have only usage charges."""
 
 USAGE_CHARGES: Final = frozenset(
     {

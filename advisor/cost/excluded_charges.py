@@ -15,6 +15,7 @@ from advisor.catalog import Catalog, Price, RegionPriceBook
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.queries.existing_egress import resolve_nat_mode
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.queries.team_addons import installs_velero, list_team_addons
 from advisor.model.vocabulary import (
     Alerting,
@@ -28,7 +29,6 @@ from advisor.model.vocabulary import (
     NodeSubnets,
     PrivatePath,
     SecretsDelivery,
-    Tool,
     Tracing,
 )
 from advisor.plan.components.control_plane import count_noncurrent_days
@@ -220,7 +220,7 @@ def _iter_incidental_charges(
         )
     if resources.count(ResourceKind.ALARM):
         yield "CloudWatch PutMetricData requests, one per etcd member per minute", ""
-    elif design.provisioner.tool == Tool.CLOUDFORMATION and not design.control_plane.managed:
+    elif is_self_managed_stack(design):
         yield "any CloudWatch alarms and custom metrics of the imported stack", ""
     if resources.count(ResourceKind.KMS_KEY):
         yield "KMS key rotation", "beside.key_rotation_usd"

@@ -61,11 +61,6 @@ def uses_kops(design: Design) -> bool:
     return design.provisioner.tool == Tool.KOPS
 
 
-def is_self_managed_stack(design: Design) -> bool:
-    """Return whether CloudFormation creates instances on which kubeadm runs the control plane."""
-    return design.provisioner.tool == Tool.CLOUDFORMATION and is_self_managed(design)
-
-
 def is_eks_with_vpc_cni(design: Design) -> bool:
     """Return whether the cluster is EKS with the Amazon VPC CNI."""
     return is_eks(design) and design.network.cni == Cni.AMAZON_VPC

@@ -14,6 +14,8 @@ from collections.abc import Callable, Iterable, Mapping
 from fnmatch import fnmatchcase
 from typing import Any, Final, NamedTuple
 
+from advisor.model.values.lists import wrap_in_list
+
 UNKNOWN_PART: Final = "${?}"
 PLACEHOLDER: Final = re.compile(r"\$\{[^{}]*\}|\$\([^()]*\)")
 WEB_IDENTITY_ACTION: Final = "sts:AssumeRoleWithWebIdentity"
@@ -220,7 +222,7 @@ def parse_policy(document: Any) -> Policy:
 
 def list_one_or_many(value: Any) -> list[Any]:
     """Return the elements of a list, or a single value as a list."""
-    listed = value if isinstance(value, list) else [value]
+    listed = wrap_in_list(value)
     return [each for each in listed if each is not None]
 
 

@@ -33,7 +33,7 @@ exporter module with ``export``, ``coverage`` and optionally ``VERSIONS``.
 def bundled_formats() -> dict[str, Format]:
     """Return the bundled formats by name."""
     # Loaded by name like a plug-in, because the formats themselves depend on the registry.
-    formats: Sequence[Format] = import_module("advisor.formats.bundled").FORMATS
+    formats: Sequence[Format] = import_module("advisor.formats.adapters").FORMATS
     return {each.name: each for each in formats}
 
 

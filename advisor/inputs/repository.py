@@ -142,7 +142,7 @@ def _create_scope(
 def _find_terragrunt_units(scope: SearchScope) -> Iterable[Deployment | Gap]:
     if not scope.tree.list_folders_with(TERRAGRUNT_FILE):
         return ()
-    from advisor.formats.terragrunt.discovery import find_units  # slow to import
+    from advisor.formats.terragrunt_discovery.discovery import find_units  # slow to import
 
     return find_units(scope)
 

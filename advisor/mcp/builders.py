@@ -13,9 +13,9 @@ from typing import Any
 
 from advisor import api
 from advisor.actions.editing.fact_lookup import open_cluster_facts
-from advisor.actions.finding_fix import NEEDS_UPGRADE_PLAN
+from advisor.actions.editing.rollout_risks import NEEDS_UPGRADE_PLAN
 from advisor.actions.fix.advise import explain_unwritable_fix
-from advisor.actions.repair import Repair, UnfixedFinding, offer_fix
+from advisor.actions.fix.repair import Repair, UnfixedFinding, offer_fix
 from advisor.actions.whatif import FailureResult
 from advisor.availability import DowntimeBreakdown
 from advisor.changes.losses import describe_loss

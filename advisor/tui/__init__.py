@@ -20,9 +20,9 @@ if TYPE_CHECKING:
     from datetime import date
 
     from advisor.actions.company_defaults import DefaultsByEnvironment
+    from advisor.actions.fix.repair import FixProposer
     from advisor.actions.loading.cluster import Cluster
     from advisor.actions.local_clusters import LocalCluster
-    from advisor.actions.repair import FixProposer
     from advisor.availability import Parameters
     from advisor.catalog import Catalog
     from advisor.explore import SearchContext

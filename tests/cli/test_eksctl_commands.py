@@ -9,11 +9,10 @@ from advisor import api
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.rollout import plan_rollout
 from advisor.actions.editing.verified_edit import verify_texts
-from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
 from tests.support.existing_clusters import EKSCTL
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, update_export_directory
 
 pytestmark = pytest.mark.slow
 

@@ -7,11 +7,11 @@ from urllib.parse import parse_qsl
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import write_export_directory
 from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.store.designs import DesignStore
 from tests.support import company_vpc
+from tests.support.exported_folders import write_export_directory
 from tests.support.loopback import LoopbackHandler, LoopbackServer, running
 from tests.support.pod_subnet_designs import export_case
 from tests.support.vpc_replies import (

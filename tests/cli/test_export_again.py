@@ -8,7 +8,6 @@ import pytest
 import yaml
 
 from advisor import api
-from advisor.actions.export.folder import update_export_directory
 from advisor.actions.export_history.changes import NEW_CLUSTER_FILE
 from advisor.catalog.snapshot import bundled
 from advisor.errors import StorageError
@@ -16,7 +15,7 @@ from advisor.formats import writing
 from advisor.report.changes.export_changes import format_apply_steps, format_changes
 from advisor.report.layout.screen import Screen
 from advisor.store.output_folder import COPIES_FOLDER, MAX_RECORD_BYTES, RECORD, DamagedRecordError
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, update_export_directory
 from tests.support.folder_previews import preview_export_directory
 
 CIDRS = "control_plane.endpoint.public_cidrs"

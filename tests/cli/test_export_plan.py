@@ -6,18 +6,14 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import (
-    plan_export_directory,
-    update_export_directory,
-    write_planned_folder,
-)
+from advisor.actions.export.folder import plan_export_directory, write_planned_folder
 from advisor.actions.export_history.earlier_export import read_earlier_export
 from advisor.catalog import bundled
 from advisor.errors import StorageError
 from advisor.formats.writing import export
 from advisor.model.documents.document import write_design
 from advisor.store.output_folder import RECORD
-from tests.support.exported_folders import answer_preset, list_text
+from tests.support.exported_folders import answer_preset, list_text, update_export_directory
 from tests.support.field_edits import compare_files
 from tests.support.formatters import reformat_folder
 

@@ -10,7 +10,6 @@ from pathlib import Path
 
 import pytest
 
-from advisor.actions.export.folder import update_export_directory
 from advisor.actions.export_history.changes import plan_export_update
 from advisor.catalog import bundled
 from advisor.formats.steps.command_blocks import format_steps
@@ -20,7 +19,7 @@ from advisor.formats.writing import export
 from advisor.model.documents.document import write_design
 from advisor.model.paths import replace
 from tests.support.aws_services import aws_services, sign_in
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, update_export_directory
 from tests.support.live_clusters import (
     REGION,
     World,

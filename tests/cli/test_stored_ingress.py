@@ -8,9 +8,8 @@ import pytest
 import yaml
 
 from advisor import presets
-from advisor.actions.export.folder import update_export_directory
 from advisor.actions.export_history.kept_ingress import find_unsafe_defaults
-from advisor.actions.finding_fix import find_fix
+from advisor.actions.fix.finding_fix import find_fix
 from advisor.catalog import bundled
 from advisor.changes.guards import list_losses
 from advisor.formats import writing
@@ -20,7 +19,12 @@ from advisor.model.documents.baseline import record_baseline
 from advisor.model.documents.document import read_design, write_design
 from advisor.model.sections.ingress_defaults import NEW_INGRESS_DEFAULTS
 from tests.support.diagrams import evaluate_design, load_rules
-from tests.support.exported_folders import answer_preset, list_text, read_values
+from tests.support.exported_folders import (
+    answer_preset,
+    list_text,
+    read_values,
+    update_export_directory,
+)
 
 CONTROLLER, SCHEME = "aws-load-balancer-controller", "defaultLoadBalancerScheme"
 PUBLIC_BY_DEFAULT = "load_balancing.public_by_default"

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.inputs.access import DiskAccess
@@ -14,7 +13,7 @@ from advisor.upgrade.exported_addons import (
     describe_exported_addon,
     read_exported_addons,
 )
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, write_export_directory
 
 
 def write_folder(folder: Path, target="kops", preset="ha-kops", **changes) -> Path:

@@ -11,11 +11,10 @@ from random import Random
 
 import pytest
 
-from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.model.documents.document import write_design
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, update_export_directory
 from tests.support.tool_models import configurations
 from tests.support.tool_models.bash import run_in_shell
 from tests.support.tool_models.capa import ClusterApi

@@ -7,7 +7,6 @@ import subprocess
 
 import pytest
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.actions.step_scripts import ScriptSource
 from advisor.catalog import bundled
 from advisor.formats.importer import import_file
@@ -25,7 +24,7 @@ from tests.support.account_designs import (
     build_complete_design,
     export_case,
 )
-from tests.support.exported_folders import ExportedFolder, list_text
+from tests.support.exported_folders import ExportedFolder, list_text, write_export_directory
 from tests.support.opentofu import run_opentofu
 from tests.support.programs import require_program
 

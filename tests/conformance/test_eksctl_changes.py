@@ -16,13 +16,12 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.eksctl.planner.access import name_entry_stack
 from tests.support.control_plane import run_control_plane
 from tests.support.eksctl_oracle import remove_keys_after_0_215
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, update_export_directory
 from tests.support.go_oracles import build_oracle
 from tests.support.mock_aws import connect_to_mock, run_mock_aws
 from tests.support.programs import require_program

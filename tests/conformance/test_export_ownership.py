@@ -8,10 +8,9 @@ from pathlib import Path
 import pytest
 import yaml
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
-from tests.support.exported_folders import ExportedFolder, answer_preset
+from tests.support.exported_folders import ExportedFolder, answer_preset, write_export_directory
 from tests.support.formatters import reformat_folder
 
 pytestmark = pytest.mark.conformance

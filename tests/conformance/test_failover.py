@@ -9,9 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from advisor.actions.export.folder import write_export_directory
 from tests.support import oracles
-from tests.support.exported_folders import list_text
+from tests.support.exported_folders import list_text, write_export_directory
 from tests.support.fake_tools.failover_account import FailoverAccount, RecoveryPoint
 from tests.support.programs import require_program
 from tests.support.script_cluster.cluster import run_script_cluster

@@ -7,7 +7,6 @@ import json
 import pytest
 
 from advisor import api, presets
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.paths import replace
@@ -15,6 +14,7 @@ from advisor.plan.network.pod_subnets import list_pod_subnets
 from tests.support import oracles
 from tests.support.company_vpc import REGION, VPC_CIDR, create_company_vpc
 from tests.support.eksctl_oracle import remove_newer_keys, run_eksctl
+from tests.support.exported_folders import write_export_directory
 from tests.support.mock_aws import connect_to_mock
 from tests.support.opentofu import run_opentofu
 from tests.support.pod_subnet_designs import (

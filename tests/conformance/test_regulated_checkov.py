@@ -9,11 +9,10 @@ from collections import defaultdict
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model import paths
-from tests.support.exported_folders import ANSWERS
+from tests.support.exported_folders import ANSWERS, write_export_directory
 from tests.support.programs import require_program
 from tools.checkov_reference import CLOUDFORMATION, FAILING_CHECKS, TERRAFORM
 

@@ -9,13 +9,12 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.explore.platforms import apply_decision
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.model.design import Design
-from tests.support.exported_folders import ANSWERS
+from tests.support.exported_folders import ANSWERS, write_export_directory
 from tests.support.fake_tools.toolbox import ScriptRun
 from tests.support.script_cluster.cluster import ScriptCluster, run_script_cluster
 

@@ -8,12 +8,11 @@ import pytest
 import yaml
 
 from advisor import api
-from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.steps.command_blocks import format_block
 from advisor.formats.steps.lines import Command
-from tests.support.exported_folders import ExportedFolder, answer_preset
+from tests.support.exported_folders import ExportedFolder, answer_preset, update_export_directory
 from tests.support.fake_tools.call import ToolError
 from tests.support.mock_aws import connect_to_mock, run_mock_aws
 from tests.support.programs import require_program

@@ -14,7 +14,6 @@ from typing import Any
 import pytest
 
 from advisor import presets
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.evaluate import Evaluation, evaluate
 from advisor.formats.importer import import_file
@@ -28,6 +27,7 @@ from tests.support import oracles
 from tests.support.access_designs import OIDC, ROLES
 from tests.support.aws_services import sign_in
 from tests.support.dates import TODAY
+from tests.support.exported_folders import write_export_directory
 from tests.support.opentofu import OpenTofu, run_opentofu
 from tests.support.oracles import Verdict
 from tests.support.protected_designs import PROTECTIONS

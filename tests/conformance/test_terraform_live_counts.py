@@ -4,11 +4,10 @@ import json
 
 import pytest
 
-from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.steps.lines import Command
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, update_export_directory
 from tests.support.mock_aws import connect_to_mock
 from tests.support.opentofu import run_opentofu
 from tests.support.tool_models.bash import run_in_shell

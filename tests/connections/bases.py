@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from advisor import api
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from tests.connections.edits import (
@@ -23,7 +22,7 @@ from tests.connections.edits import (
     replace_text,
     set_property,
 )
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, write_export_directory
 
 _WORKERS = "nodes.pools[workers]"
 DESIGNS: dict[str, tuple[str, dict[str, Any]]] = {

@@ -21,8 +21,8 @@ from advisor.actions.editing.write_back import plan_write_back
 from advisor.actions.fix.advise import save_in_place
 from advisor.actions.fix.design import fix_files
 from advisor.actions.fix.fixable import list_fixable_findings
+from advisor.actions.fix.repair import propose_fix
 from advisor.actions.problems import iter_problem_lists
-from advisor.actions.repair import propose_fix
 from advisor.changes.update_behavior import UpdateBehavior, choose_most_disruptive
 from advisor.formats.registry import get_reader
 from advisor.model.changes import apply_changes

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from advisor import api
+from advisor.actions.fix.repair import propose_fix
 from advisor.actions.problems import iter_problem_lists
-from advisor.actions.repair import propose_fix
 from advisor.savings import SavingsList
 from advisor.session import Session
 from advisor.tui.problems.rows import build_problem_rows

@@ -5,13 +5,12 @@ import re
 
 import pytest
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.documents.document import read_design
 from advisor.model.paths import replace
 from advisor.store.output_folder import RECORD
-from tests.support.exported_folders import ExportedFolder
+from tests.support.exported_folders import ExportedFolder, write_export_directory
 from tests.support.pasting import read_blocks
 
 pytestmark = pytest.mark.slow

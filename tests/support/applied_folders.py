@@ -10,12 +10,11 @@ from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.design import Design
 from advisor.model.paths import replace
-from tests.support.exported_folders import describe_fake_cluster
+from tests.support.exported_folders import describe_fake_cluster, write_export_directory
 from tests.support.fake_tools.aws import Stack, load_documents
 from tests.support.fake_tools.call import Call, ToolError, parse_flags
 from tests.support.fake_tools.eks_account import FakeEksAccount

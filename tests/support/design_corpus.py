@@ -17,7 +17,7 @@ from typing import Any, Final, Literal, Union, get_args, get_origin
 from pydantic import BaseModel, ValidationError
 
 from advisor import presets
-from advisor.actions.repair import apply_automatic_fixes
+from advisor.actions.fix.repair import apply_automatic_fixes
 from advisor.decisions import Decision, Input, build_answer_patch, list_applicable_decisions
 from advisor.errors import AdvisorError
 from advisor.evaluate import Evaluation

@@ -9,13 +9,14 @@ from typing import Any
 import yaml
 
 from advisor import presets
-from advisor.actions.export.folder import write_export_directory
+from advisor.actions.export.folder import plan_export_directory, write_planned_folder
 from advisor.catalog import bundled
 from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.exporting.folder import COVERAGE, list_files_with_readme
 from advisor.formats.writing import Export, export
 from advisor.model.design import Design
 from advisor.model.paths import replace
+from advisor.store.output_folder import WrittenFolder
 from tests.support.fake_tools.aws import Stack
 from tests.support.fake_tools.toolbox import ScriptRun, Toolbox
 from tests.support.step_scripts import open_terminal
@@ -134,3 +135,15 @@ class ExportedFolder:
             commands = commands.replace("./change.sh", f"./change.sh <{os.ttyname(terminal)}")
             command = ["bash", "-c", commands]
             return self.toolbox.run(command, self.path, self._settings | variables, typed)
+
+
+def write_export_directory(export: Export, path: Path, *, overwrite: bool = False) -> WrittenFolder:
+    """Like ``update_export_directory``, for callers that do not report the changes."""
+    return update_export_directory(export, path, bundled(), overwrite=overwrite).written
+
+
+def update_export_directory(export, path, catalog, **options):
+    """Plan the export to a folder and write it, as the front ends do."""
+    planned = plan_export_directory(export, path, catalog, **options)
+    write_planned_folder(planned)
+    return planned.update

@@ -16,7 +16,6 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import Export, ExportFile
 from advisor.model.design import Design
@@ -24,6 +23,7 @@ from advisor.plan.network.pod_subnets import list_pod_subnets, list_vpc_cidrs
 from tests.support import cloudformation_templates
 from tests.support.cloudformation_templates import resolve_network_outputs
 from tests.support.eksctl_oracle import remove_newer_keys, run_eksctl
+from tests.support.exported_folders import write_export_directory
 from tests.support.go_oracles import (
     KUBEADM_VERSION,
     build_oracle,

@@ -12,12 +12,11 @@ from subprocess import CompletedProcess
 
 import yaml
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.aws.writing.stacks.template import to_stack_name
 from advisor.formats.writing import export
 from advisor.model.paths import replace
-from tests.support.exported_folders import describe_fake_cluster
+from tests.support.exported_folders import describe_fake_cluster, write_export_directory
 from tests.support.fake_tools.call import ToolError
 from tests.support.fake_tools.kubectl import FakeKubectl
 from tests.support.fake_tools.stack_account import StackAccount

@@ -7,11 +7,11 @@ from collections import defaultdict
 from pathlib import Path
 
 from advisor import api
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.design import Design
 from advisor.model.documents.document import read_design, write_design
+from tests.support.exported_folders import write_export_directory
 from tests.support.opentofu import OpenTofu
 
 

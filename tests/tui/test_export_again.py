@@ -5,7 +5,6 @@ from pathlib import Path
 import pytest
 
 from advisor import presets
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import export
@@ -14,7 +13,7 @@ from advisor.model.derived_fields import update_origin
 from advisor.tui import WizardContext, WizardResult
 from advisor.tui.screens.export.rows import iter_note_rows
 from advisor.tui.screens.files.export_writing import _list_folder_steps
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, write_export_directory
 from tests.support.folder_previews import preview_export_directory
 from tests.tui.test_export_page import WIDE, open_export
 from tests.unit.actions.test_export_notice import APPLY, NAT, Export, ExportChanges, build_update

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.recommend.answers.applying import get_question
 from advisor.tui import WizardResult
 from advisor.tui.application.app import AdvisorApp
+from tests.support.exported_folders import write_export_directory
 from tests.support.vpc_replies import VPC_ID, save_replies
 from tests.tui.test_new_design import User
 from tests.unit.recommend.sessions import open_proposal

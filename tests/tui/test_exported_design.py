@@ -10,7 +10,6 @@ import pytest
 
 from advisor import api
 from advisor.actions.export.design_file import DesignPlace
-from advisor.actions.export.folder import write_export_directory
 from advisor.actions.linked_folder import find_linked_folder, mark_outdated
 from advisor.actions.local_clusters import LocalCluster
 from advisor.errors import AdvisorError
@@ -28,6 +27,7 @@ from advisor.tui.editing.open_design import OpenDesign
 from advisor.tui.screens.files.export_writing import suggest_output
 from advisor.tui.start_items import StartItemKind, choose_start_item, list_start_items
 from tests.support.dates import TODAY
+from tests.support.exported_folders import write_export_directory
 from tests.unit.recommend.derivation.test_derived_content import derive
 from tests.unit.recommend.sessions import get_context
 from tools.wizard_screen import wait_for_screen, wait_until_idle

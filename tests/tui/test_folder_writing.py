@@ -5,11 +5,10 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import write_export_directory
 from advisor.actions.loading.load import load_design_or_files
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.inputs import InputOptions
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, write_export_directory
 from tests.tui.test_export_page import WIDE, open_export
 
 pytestmark = pytest.mark.long

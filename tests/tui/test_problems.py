@@ -14,8 +14,8 @@ from textual.pilot import Pilot
 from textual.widgets import Input
 
 from advisor import api, presets
+from advisor.actions.fix.repair import propose_fix
 from advisor.actions.problems import ProblemFix
-from advisor.actions.repair import propose_fix
 from advisor.catalog import Catalog
 from advisor.evaluate import evaluate
 from advisor.inputs import InputKind, InputOptions, LoadedDesign

@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 
 from advisor import presets
-from advisor.actions.repair import propose_fix
+from advisor.actions.fix.repair import propose_fix
 from advisor.catalog import Catalog
 from advisor.decisions import Step
 from advisor.evaluate import evaluate

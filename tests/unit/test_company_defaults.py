@@ -12,8 +12,8 @@ from advisor.actions.company_defaults import (
     apply_defaults,
     find_defaults,
     replace_defaults,
+    save_defaults,
 )
-from advisor.actions.saving_defaults import save_defaults
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.recommend import Recommender

@@ -3,9 +3,9 @@
 import pytest
 
 from advisor import api, presets
-from advisor.actions.export.targets import list_platform_targets
 from advisor.errors import UnsupportedControlPlaneError
 from advisor.model import paths
+from tests.support.platform_targets import list_platform_targets
 
 
 def test_eksctl_enables_irsa_for_the_karpenter_of_another_tool() -> None:

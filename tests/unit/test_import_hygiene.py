@@ -42,7 +42,7 @@ QUESTIONS_AND_EXPORTERS = (
 )
 CHANGES_AND_READERS = (
     "advisor.changes",
-    "advisor.formats.aws.reader",
+    "advisor.formats.aws.cluster_import",
     "advisor.formats.terraform.reading",
 )
 

@@ -8,9 +8,9 @@ from advisor import api
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.design_source import find_design_source
 from advisor.actions.editing.write_back import plan_write_back
+from advisor.actions.fix.repair import propose_fix
 from advisor.actions.local_clusters import find_local_clusters
 from advisor.actions.problems import iter_problem_lists
-from advisor.actions.repair import propose_fix
 from advisor.decisions.wording.field_titles import generalize_path, name_field
 from advisor.inputs import InputOptions
 from advisor.model import paths

@@ -1,6 +1,6 @@
 """A fix has a price at maximum size only if the further nodes change that price."""
 
-from advisor.actions.repair import assess_changes, build_repair
+from advisor.actions.fix.repair import assess_changes, build_repair
 from advisor.report.wording.effects import describe_effect
 from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import open_session

@@ -8,9 +8,9 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from advisor.actions.editing.cluster_files import ClusterFiles
+from advisor.actions.editing.field_change import FixFieldChange
 from advisor.actions.editing.verified_edit import verify_texts
 from advisor.actions.loading.cluster import Cluster
-from advisor.actions.repair import FixFieldChange
 from advisor.changes.update_behavior import get_update_behavior
 from advisor.errors import AdvisorError
 from advisor.formats.registry import get_reader

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from advisor.actions.editing.cluster_files import ClusterFiles
-from advisor.actions.finding_fix import select_rollout_losses
+from advisor.actions.editing.rollout_risks import select_rollout_losses
 from advisor.changes import EditFacts, Loss, merge_edit_facts
 from advisor.changes.guards import build_transition, run_guards
 from advisor.changes.transition import Transition

@@ -17,9 +17,9 @@ from advisor.actions.editing.edit_effects import EditEffects, find_edit_effects
 from advisor.actions.editing.file_edits import FileEdit, format_file_edits, list_file_edits
 from advisor.actions.editing.joined_files import is_joined, list_other_files_fields, write_main_file
 from advisor.actions.editing.rewrite import open_original_file
+from advisor.actions.editing.rollout_risks import NEEDS_UPGRADE_PLAN, changes_minor_version
 from advisor.actions.editing.shared_edits import SharedEdit, verify_shared_edits
 from advisor.actions.editing.verified_edit import VerifiedEdit, write_changes, write_design_as_edit
-from advisor.actions.finding_fix import NEEDS_UPGRADE_PLAN, changes_minor_version
 from advisor.changes.guards.access import require_remaining_admin
 from advisor.errors import AdvisorError
 from advisor.formats.editing.concurrent_edits import (

@@ -33,7 +33,6 @@ from advisor.actions.export_history.kept_ingress import keep_ingress_settings
 from advisor.actions.export_history.placeholders import export_earlier_draft, is_first_cluster
 from advisor.actions.export_history.record import ExportRecord, serialize_record
 from advisor.catalog import Catalog
-from advisor.catalog.snapshot import bundled
 from advisor.errors import StorageError
 from advisor.formats.exporting.folder import (
     GIT_ATTRIBUTES,
@@ -127,33 +126,6 @@ class PlannedFolder(NamedTuple):
     """The files that the plan rests on. None stands for one that does not exist."""
 
 
-def write_export_directory(export: Export, path: Path, *, overwrite: bool = False) -> WrittenFolder:
-    """Like ``update_export_directory``, for callers that do not report the changes."""
-    return update_export_directory(export, path, bundled(), overwrite=overwrite).written
-
-
-def update_export_directory(
-    export: Export,
-    path: Path,
-    catalog: Catalog,
-    *,
-    overwrite: bool = False,
-    place: DesignPlace = _NOWHERE,
-) -> FolderUpdate:
-    """Write all files of ``export`` to the directory ``path``, or none.
-
-    If ``path`` has an export, the new one is an edit of it. ``place`` is where the design is kept.
-
-    Raises:
-        FolderEditsError: It would undo edits of the folder's design, and ``overwrite`` is not set.
-        EditedFilesError: The user wrote or edited one of the files, and ``overwrite`` is not set.
-        StorageError: A file or the directory cannot be written.
-    """
-    planned = plan_export_directory(export, path, catalog, overwrite=overwrite, place=place)
-    write_planned_folder(planned)
-    return planned.update
-
-
 def plan_export_directory(
     export: Export,
     path: Path,
@@ -163,9 +135,16 @@ def plan_export_directory(
     place: DesignPlace = _NOWHERE,
     is_preview: bool = False,
 ) -> PlannedFolder:
-    """Plan ``update_export_directory``, or raise as it would.
+    """Plan to write ``export`` to the folder ``path``, as an edit of any export that is there.
 
-    Unless it ``is_preview``, an interrupted write is undone first.
+    Args:
+        place: Where the design is saved.
+        is_preview: Leaves an interrupted write in the folder, instead of undoing it first.
+
+    Raises:
+        FolderEditsError: It would undo edits of the folder's design, and ``overwrite`` is not set.
+        EditedFilesError: The user wrote or edited one of the files, and ``overwrite`` is not set.
+        StorageError: The folder cannot be read or created.
     """
     with nullcontext() if is_preview else open_output_folder(path):
         check_write_is_finished(path)

@@ -9,10 +9,10 @@ from advisor.actions.editing.edit_effects import find_edit_effects
 from advisor.actions.editing.file_edits import FileEdit, format_file_edits
 from advisor.actions.editing.shared_edits import SharedEdit
 from advisor.actions.editing.verified_edit import VerifiedEdit
-from advisor.actions.loading.cluster import Cluster
-from advisor.actions.repair import (
+from advisor.actions.fix.repair import (
     RepairOutcome,
 )
+from advisor.actions.loading.cluster import Cluster
 from advisor.changes import Loss
 from advisor.changes.transition import Transition
 from advisor.errors import (

@@ -12,13 +12,10 @@ from advisor.actions.editing.file_edits import list_file_edits, save_file_edits
 from advisor.actions.editing.rewrite import open_original_file
 from advisor.actions.editing.shared_edits import SharedEdit, verify_shared_edits
 from advisor.actions.editing.verified_edit import VerifiedEdit
-from advisor.actions.finding_fix import find_fix
 from advisor.actions.fix.advice_result import AdviceResult
+from advisor.actions.fix.finding_fix import find_fix
 from advisor.actions.fix.misspelled_keys import correct_misspelled_keys
-from advisor.actions.fix.verified_fixes import VerifiedFixes, write_minimal_fixes
-from advisor.actions.loading.cluster import Cluster
-from advisor.actions.loading.load import add_manifests, read_cluster
-from advisor.actions.repair import (
+from advisor.actions.fix.repair import (
     RepairOutcome,
     UnfixedFinding,
     answer_named_rules,
@@ -26,6 +23,9 @@ from advisor.actions.repair import (
     cache_evaluations,
     select_rules_to_fix,
 )
+from advisor.actions.fix.verified_fixes import VerifiedFixes, write_minimal_fixes
+from advisor.actions.loading.cluster import Cluster
+from advisor.actions.loading.load import add_manifests, read_cluster
 from advisor.changes import EditFacts, Loss, LossKind, list_losses
 from advisor.errors import (
     AdvisorError,

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from advisor.actions.editing.field_change import FixFieldChange
+from advisor.actions.fix.repair import RepairOutcome
 from advisor.actions.loading.cluster import Cluster
 from advisor.actions.recommend import start_session
-from advisor.actions.repair import FixFieldChange, RepairOutcome
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import remove_record

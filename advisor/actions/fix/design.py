@@ -12,9 +12,9 @@ from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.verified_edit import write_changes
 from advisor.actions.fix.advice_result import AdviceResult
 from advisor.actions.fix.advise import propose_edits, select_named_upgrades
+from advisor.actions.fix.repair import RepairOutcome, answer_named_rules, apply_automatic_fixes
 from advisor.actions.fix.verified_fixes import write_fixes
 from advisor.actions.loading.cluster import Cluster
-from advisor.actions.repair import RepairOutcome, answer_named_rules, apply_automatic_fixes
 from advisor.cost import Bill
 from advisor.cost.scaling_range import estimate_bill_at_maximum
 from advisor.errors import (

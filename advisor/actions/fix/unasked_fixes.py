@@ -10,14 +10,14 @@ from dataclasses import replace
 from typing import Any, Final
 
 from advisor.actions.editing.fact_lookup import open_cluster_facts
-from advisor.actions.finding_fix import find_fix
-from advisor.actions.fix_selection import AssessedFix, FixSelector, moves_pods
-from advisor.actions.loading.cluster import Cluster
-from advisor.actions.partial_fixes import (
+from advisor.actions.fix.finding_fix import find_fix
+from advisor.actions.fix.fix_selection import AssessedFix, FixSelector, moves_pods
+from advisor.actions.fix.partial_fixes import (
     get_node_group,
     resolves_other_groups,
     select_other_groups,
 )
+from advisor.actions.loading.cluster import Cluster
 from advisor.changes import EditFacts, merge_edit_facts
 from advisor.changes.edit_facts import InspectEdit
 from advisor.errors import AdvisorError

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from advisor.actions.finding_fix import NEEDS_UPGRADE_PLAN
+from advisor.actions.editing.rollout_risks import NEEDS_UPGRADE_PLAN
 from advisor.actions.fix.advice_result import AdviceResult
+from advisor.actions.fix.repair import RepairOutcome, UnfixedFinding, assess_changes, build_repair
 from advisor.actions.loading.cluster import Cluster
-from advisor.actions.repair import RepairOutcome, UnfixedFinding, assess_changes, build_repair
 from advisor.actions.upgrade.plan import UpgradeResult, plan_upgrade
 from advisor.actions.upgrade.steps import reject_breaking_step, select_step
 from advisor.changes import LossKind

@@ -8,17 +8,17 @@ from typing import Final, NamedTuple
 
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.verified_edit import VerifiedEdit, write_changes
-from advisor.actions.finding_fix import (
+from advisor.actions.fix.finding_fix import (
     explain_missing_consent,
     explain_unapplied_fix,
     select_losses_of_error_fix,
 )
-from advisor.actions.partial_fixes import (
+from advisor.actions.fix.partial_fixes import (
     find_groups_that_need_consent,
     get_node_group,
     resolves_other_groups,
 )
-from advisor.actions.repair import (
+from advisor.actions.fix.repair import (
     Repair,
     RepairOutcome,
     UnfixedFinding,

@@ -7,7 +7,7 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from advisor.actions.partial_fixes import get_node_group
+from advisor.actions.fix.partial_fixes import get_node_group
 from advisor.errors import AdvisorError
 from advisor.formats.editing.user_edits import (
     dump_values,

@@ -207,7 +207,7 @@ def _save_replacement(
     cluster: api.Cluster, result: api.UpgradeResult, name: str, *, overwrite: bool
 ) -> int:
     from advisor.actions.designs import validate_new_name
-    from advisor.actions.upgrade.replacement_design import build_replacement_design
+    from advisor.actions.replacement_design import build_replacement_design
     from advisor.report.wording.repairs import RepairView, format_repairs
     from advisor.store.designs import DesignStore
 

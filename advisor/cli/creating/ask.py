@@ -293,7 +293,7 @@ def _warn_of_newer_folder(saved: SavedDesignFile, design: Design, store: DesignS
 
 
 def _save_defaults(design: Design, store: DesignStore, ending: DialogueOutcome) -> None:
-    from advisor.actions.saving_defaults import save_defaults
+    from advisor.actions.company_defaults import save_defaults
     from advisor.cli.creating.dialogue import DialogueOutcome
 
     if ending is DialogueOutcome.DONE:

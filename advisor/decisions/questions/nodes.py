@@ -9,7 +9,6 @@ from advisor.decisions.conditions import (
     is_ec2_node_group,
     is_eks,
     is_self_managed,
-    is_self_managed_stack,
     uses_kops,
 )
 from advisor.decisions.decision import Decision, Input, Option, Step, Value
@@ -17,6 +16,7 @@ from advisor.decisions.patches.dependent_changes import Patch, get_node_group_fi
 from advisor.decisions.questions import keywords
 from advisor.model.design import Design
 from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
     Architecture,

@@ -10,9 +10,9 @@ from typing import Any, Final
 
 from advisor.formats.aws import resource_types
 from advisor.formats.aws.builder import Located, ResourceBuilder
+from advisor.formats.aws.cluster_import import declare_resources
 from advisor.formats.aws.evidence import Evidence
 from advisor.formats.aws.policies import build_service_trust
-from advisor.formats.aws.reader import declare_resources
 from advisor.formats.aws.values import ResourceReference
 from advisor.formats.aws.view_values import SET_BY_TOOL, ViewConverter
 from advisor.formats.eksctl.draft import EksctlImportContext

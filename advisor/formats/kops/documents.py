@@ -7,7 +7,7 @@ from typing import Any
 
 from advisor.formats.base import FileLinks
 from advisor.formats.import_result import Diagnostic, Place
-from advisor.formats.kops.reader import LABEL, is_kops_document
+from advisor.formats.kops.import_context import LABEL, is_kops_document
 from advisor.formats.yaml.documents import ParsedDocuments, SourceText, Tree
 from advisor.rules import Severity
 

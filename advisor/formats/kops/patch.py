@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.formats.editing.corrected_values import is_az_rebalance_turned_off
 from advisor.formats.kops.access_edits import align_mappings, identify_element
-from advisor.formats.kops.reader import LABEL, KopsImportContext
+from advisor.formats.kops.import_context import LABEL, KopsImportContext
 from advisor.formats.kops.reading.cluster import import_manifests
 from advisor.formats.reader_context import slugify_name
 from advisor.formats.yaml.documents import Tree

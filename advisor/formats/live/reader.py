@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from advisor.formats.aws.reader import read_resources
+from advisor.formats.aws.cluster_import import read_resources
 from advisor.formats.live.context import RunningCluster
 from advisor.formats.live.fetch import AwsResponses
 from advisor.formats.live.observations import read_observations

@@ -22,6 +22,7 @@ from advisor.formats.objects.fields import (
 from advisor.formats.objects.gitops import build_release
 from advisor.formats.objects.inventory import FieldPath, IamRole, Inventory, TrustedSubject
 from advisor.formats.objects.trust_policies import read_role
+from advisor.model.values.lists import wrap_in_list
 from advisor.model.values.position import Position
 
 _MANIFEST_TYPES: Final = ("Custom::AWSCDK-EKS-KubernetesResource", "AWSQS::Kubernetes::Resource")
@@ -134,7 +135,7 @@ def _iter_manifest(text: str) -> Iterator[Object]:
         parsed = json.loads(text) if text.startswith("[") else parse_embedded_yaml(text)
     except (DocumentError, ValueError, RecursionError):
         return
-    documents = parsed if isinstance(parsed, list) else [parsed]
+    documents = wrap_in_list(parsed)
     yield from (each for each in documents if isinstance(each, dict))
 
 

@@ -16,6 +16,7 @@ import yaml
 from advisor.errors import DocumentError
 from advisor.formats.objects.fields import Object, as_mapping, as_text
 from advisor.model.text import detect_bom_encoding
+from advisor.model.values.lists import wrap_in_list
 
 MAX_STREAM_BYTES: Final = 4 * 1024**3
 _SMALL_FILE_BYTES: Final = 4 * 1024**2
@@ -269,7 +270,7 @@ class _YamlObjects:
         for key, event in self._iter_entries(found, depth):
             value = self._build(event, depth + 1)
             if key == "<<":
-                sources = value if isinstance(value, list) else [value]
+                sources = wrap_in_list(value)
                 for merged in sources:
                     found |= as_mapping(merged) | found
             else:

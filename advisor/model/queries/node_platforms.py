@@ -2,17 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Final
-
 from advisor.model.design import Design
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
-
-NODE_PLATFORM_NAMES: Final = {
-    NodeAutoscaler.CLUSTER_AUTOSCALER: "node groups",
-    NodeAutoscaler.KARPENTER: "Karpenter",
-    NodeAutoscaler.AUTO_MODE: "Auto Mode",
-}
-"""The node platforms that can be recommended, as a sentence names them."""
 
 
 def uses_auto_mode(design: Design) -> bool:

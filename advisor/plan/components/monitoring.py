@@ -9,7 +9,8 @@ from advisor.addons.capacity import is_fargate_only
 from advisor.catalog import Catalog
 from advisor.model.design import Design, is_imported
 from advisor.model.imported.assumed_fields import is_stand_in
-from advisor.model.vocabulary import Metrics, PoolKind, Tool
+from advisor.model.queries.provisioners import is_self_managed_stack
+from advisor.model.vocabulary import Metrics, PoolKind
 from advisor.plan.resources import (
     HOURS_PER_WEEK,
     Meter,
@@ -64,7 +65,7 @@ def plan_stack_alarms(design: Design, _: Catalog) -> list[Resource]:
 
     An imported template can be from a release with fewer alarms, and its design does not say.
     """
-    is_stack = design.provisioner.tool == Tool.CLOUDFORMATION and not design.control_plane.managed
+    is_stack = is_self_managed_stack(design)
     if not is_stack or is_imported(design):
         return []
     count = _STACK_ALARMS + 1 if design.etcd.backup.enabled else _STACK_ALARMS

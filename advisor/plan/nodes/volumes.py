@@ -7,6 +7,7 @@ from typing import Final
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design, is_imported
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.sections.infrastructure import NodePool, Volume
 from advisor.model.vocabulary import PoolKind, Tool, VolumeType
 from advisor.plan.nodes.node_groups import uses_node_pools
@@ -51,7 +52,7 @@ def _get_smallest_instance_volume_gib(design: Design) -> int:
     tool = design.provisioner.tool
     if tool == Tool.CAPA:
         return CAPA_MIN_VOLUME_GIB
-    if tool == Tool.CLOUDFORMATION and not design.control_plane.managed:
+    if is_self_managed_stack(design):
         return UBUNTU_MIN_ROOT_GIB
     return 0
 

@@ -10,7 +10,6 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.changes.update_behavior import keep_control_plane_zones
-from advisor.decisions.conditions import is_self_managed_stack
 from advisor.decisions.needs.stated_pods import STATED_POD_FIELDS
 from advisor.decisions.offers import is_option_possible
 from advisor.model.changes import Changes, apply_changes
@@ -23,6 +22,7 @@ from advisor.model.derived_fields import (
 from advisor.model.design import Design, cluster_exists
 from advisor.model.needs.frameworks import FRAMEWORKS_FIELD
 from advisor.model.queries.ingress_traffic import retire_unused_defaults
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.sections.company import COMPANY_FIELDS
 from advisor.model.vocabulary import EtcdTopology, Tool

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.decisions.conditions import is_self_managed_stack
 from advisor.model.design import Design
 from advisor.model.queries.node_platforms import uses_auto_mode, uses_karpenter
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.vocabulary import NodeAutoscaler
 
 EKS: Final = "EKS"

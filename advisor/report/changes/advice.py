@@ -47,8 +47,8 @@ from advisor.rules.architecture import ENVIRONMENT_PATH
 from advisor.text import capitalize_first, format_count, join_words, pluralize
 
 if TYPE_CHECKING:
+    from advisor.actions.fix.repair import RepairOutcome
     from advisor.actions.loading.cluster import Cluster
-    from advisor.actions.repair import RepairOutcome
     from advisor.actions.upgrade.plan import UpgradeResult
     from advisor.store.designs import DesignStore
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from advisor.actions.editing.edit_effects import EditEffects
 from advisor.actions.editing.rollout_script import save_rollout_script
-from advisor.actions.partial_fixes import get_node_group
+from advisor.actions.fix.partial_fixes import get_node_group
 from advisor.changes.transition import Transition
 from advisor.formats.editing.rollout import Rollout
 from advisor.formats.reader_context import slugify_name

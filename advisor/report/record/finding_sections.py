@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from advisor.actions.fix.repair import Repair, UnfixedFinding, offer_fix
 from advisor.actions.problem_order import RankedProblem
-from advisor.actions.repair import Repair, UnfixedFinding, offer_fix
 from advisor.evaluate import Evaluation
 from advisor.report.document import (
     Block,

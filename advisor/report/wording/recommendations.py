@@ -7,7 +7,7 @@ from collections.abc import Collection, Sequence
 from decimal import Decimal
 
 from advisor.changes.update_behavior import IRREVERSIBLE_FIELDS
-from advisor.decisions.conditions import STACK_GAPS, is_self_managed_stack
+from advisor.decisions.conditions import STACK_GAPS
 from advisor.decisions.offers import name_tool
 from advisor.decisions.patches.autoscaler_switch import can_export_karpenter
 from advisor.decisions.wording.field_titles import name_field
@@ -21,6 +21,7 @@ from advisor.model.derived_fields import (
     remove_record,
 )
 from advisor.model.design import Design, is_imported
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.vocabulary import EtcdTopology, NodeAutoscaler
 from advisor.plan.capacity.required_sizes import compute_size_increases
 from advisor.plan.pods.addon_pods import list_addon_shapes

@@ -6,8 +6,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from advisor.actions.finding_fix import NEEDS_MANUAL_DECISION
-from advisor.actions.repair import FixFieldChange, Repair, RepairOutcome, UnfixedFinding
+from advisor.actions.editing.field_change import FixFieldChange
+from advisor.actions.fix.finding_fix import NEEDS_MANUAL_DECISION
+from advisor.actions.fix.repair import Repair, RepairOutcome, UnfixedFinding
 from advisor.changes.losses import describe_loss, describe_other_losses
 from advisor.changes.update_behavior import FieldUpdate, UpdateBehavior
 from advisor.model.text import format_yaml_scalar, printable

@@ -24,8 +24,8 @@ from advisor.tui import WizardContext, is_served_to_browser
 from advisor.tui.early_start import open_stores
 
 if TYPE_CHECKING:
+    from advisor.actions.fix.repair import Repair, UnfixedFinding
     from advisor.actions.local_clusters import LocalCluster
-    from advisor.actions.repair import Repair, UnfixedFinding
 
 
 def prepare_wizard(
@@ -65,7 +65,7 @@ def prepare_wizard(
         return find_local_clusters(context, replace(later_options, progress=progress))
 
     def offer_fix(session: Session, finding: Finding) -> Repair | UnfixedFinding:
-        from advisor.actions.repair import propose_fix  # not needed for the first paint
+        from advisor.actions.fix.repair import propose_fix  # not needed for the first paint
 
         return propose_fix(session, context.rules, finding)
 

@@ -8,10 +8,11 @@ from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
-from advisor.decisions.conditions import STACK_GAPS, is_self_managed_stack
+from advisor.decisions.conditions import STACK_GAPS
 from advisor.decisions.offers import name_tool
 from advisor.model.derived_fields import has_given_tool
 from advisor.model.design import is_imported
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.vocabulary import EtcdTopology
 from advisor.recommend.ranking.capabilities import describe_losses_briefly
 from advisor.report.wording.scenarios import name_failure

@@ -7,7 +7,7 @@ from typing import Final
 
 from textual.content import Content
 
-from advisor.actions.finding_fix import NEEDS_MANUAL_DECISION
+from advisor.actions.fix.finding_fix import NEEDS_MANUAL_DECISION
 from advisor.actions.problems import Problem, ProblemFix
 from advisor.changes.losses import Loss, describe_condition, describe_loss
 from advisor.decisions.wording.field_titles import name_field

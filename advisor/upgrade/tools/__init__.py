@@ -5,6 +5,7 @@ Start with ``base`` for the interface, and then the module of the tool.
 
 from __future__ import annotations
 
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.vocabulary import Tool
 from advisor.upgrade.tools.aws_cli import AwsCliUpgrade
 from advisor.upgrade.tools.base import Deployment, ToolUpgrade
@@ -23,7 +24,7 @@ def select_tool_upgrade(deployment: Deployment) -> ToolUpgrade:
         return AwsCliUpgrade(deployment)
     if tool == Tool.CAPA:
         return ClusterApiUpgrade(deployment)
-    if tool == Tool.CLOUDFORMATION and not design.control_plane.managed:
+    if is_self_managed_stack(design):
         from advisor.upgrade.tools.self_managed_stack import SelfManagedStackUpgrade
 
         return SelfManagedStackUpgrade(deployment)

@@ -11,7 +11,6 @@ from typing import Any, Final, NamedTuple
 
 import yaml
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model import paths
@@ -27,7 +26,7 @@ from tests.support.controller_cluster.load_balancers import (
     describe_targets,
 )
 from tests.support.controller_cluster.users import read_user
-from tests.support.exported_folders import ANSWERS, read_install_script
+from tests.support.exported_folders import ANSWERS, read_install_script, write_export_directory
 from tests.support.go_oracles import build_oracle
 from tests.support.network_namespace import enter_in_network_namespace
 from tests.support.programs import require_user_namespaces

@@ -14,13 +14,12 @@ from pathlib import Path
 from tempfile import TemporaryFile
 from typing import IO, Any, Final
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.model.design import Design
 from advisor.model.queries.node_platforms import uses_auto_mode
 from tests.support.control_plane import ControlPlane, run_control_plane
-from tests.support.exported_folders import ExportedFolder
+from tests.support.exported_folders import ExportedFolder, write_export_directory
 from tests.support.fake_tools.call import Call, ToolError
 from tests.support.fake_tools.toolbox import ScriptRun
 from tests.support.programs import require_program

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import holds_export, update_export_directory
+from advisor.actions.export.folder import holds_export
 from advisor.actions.export.folder_files import _list_added_files
 from advisor.actions.export_history.added_zones import keep_cluster_subnets
 from advisor.actions.export_history.changes import (
@@ -38,7 +38,7 @@ from advisor.model.sections.declarations import Declarations, DeclaredAccessEntr
 from advisor.store.output_folder import RECORD
 from tests.contract.test_added_zone import AUTO_MODE, A, B, C, build
 from tests.support.existing_clusters import EKSCTL, KOPS, TERRAFORM
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, update_export_directory
 from tests.support.folder_previews import preview_export_directory
 from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import get_context

@@ -3,8 +3,8 @@
 import pytest
 
 from advisor import api, presets
-from advisor.actions.finding_fix import find_fix
 from advisor.actions.fix.design import fix_design, fix_files
+from advisor.actions.fix.finding_fix import find_fix
 from advisor.actions.fix.fixable import list_fixable_findings
 from advisor.model import paths
 from advisor.model.design import Design

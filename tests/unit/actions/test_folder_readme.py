@@ -6,13 +6,12 @@ from dataclasses import replace
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats.exporting import readme_sections
 from advisor.formats.writing import export
 from advisor.recommend.main_answers import list_main_answers
 from advisor.report.changes.export_changes import list_apply_steps
-from tests.support.exported_folders import answer_preset, list_text
+from tests.support.exported_folders import answer_preset, list_text, update_export_directory
 
 pytestmark = pytest.mark.slow
 

@@ -8,11 +8,10 @@ import pytest
 
 from advisor.actions.export.effect_wording import describe_file_effects
 from advisor.actions.export.file_effects import find_file_effects
-from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats.writing import export
 from advisor.report.changes.notice import build_folder_notice
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, update_export_directory
 from tests.unit.recommend.sessions import get_context
 
 WORKERS = "nodes.pools[workers]"

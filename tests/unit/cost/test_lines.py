@@ -10,7 +10,7 @@ import pytest
 from advisor.catalog import ProvenanceKind, bundled
 from advisor.cost import Category, Charge, bill
 from advisor.cost.charges import FREE_RESOURCE_KINDS, TARIFFS
-from advisor.cost.estimate import METERED_ONLY, PRICERS_BY_KIND
+from advisor.cost.estimate import PRICERS_BY_KIND
 from advisor.model.vocabulary import (
     ControlPlaneTier,
     LoadBalancerKind,
@@ -493,6 +493,19 @@ def test_nothing_of_something_is_no_line() -> None:
 
 
 # --- completeness ------------------------------------------------------------------------------
+
+
+METERED_ONLY = frozenset(
+    {
+        ResourceKind.SNAPSHOT,
+        ResourceKind.FILE_SYSTEM,
+        ResourceKind.BUCKET,
+        ResourceKind.LOG_GROUP,
+        ResourceKind.METRICS,
+        ResourceKind.DATA_TRANSFER,
+    }
+)
+"""Resource kinds that have only usage charges."""
 
 
 def test_every_kind_of_resource_is_priced_metered_or_free() -> None:

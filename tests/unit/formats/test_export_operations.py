@@ -10,13 +10,12 @@ from typing import Any
 import pytest
 import yaml
 
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.bundle.addon_files import SMOKE_OBJECTS
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import Export, export
 from tests.support.diagrams import evaluate_design
-from tests.support.exported_folders import answer_preset, list_text
+from tests.support.exported_folders import answer_preset, list_text, write_export_directory
 
 
 def export_preset(target: str, name: str, changes: dict[str, Any] | None = None) -> Export:

@@ -9,7 +9,6 @@ import pytest
 import yaml
 
 from advisor import api
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.formats.bundle import health_checks
 from advisor.formats.bundle.failover_notes import (
@@ -36,7 +35,7 @@ from advisor.formats.kops.capabilities import uses_external_dns
 from advisor.formats.terraform.writing.instructions import describe_deployment
 from advisor.plan.regions.failover import TrafficSwitch, plan_failover
 from advisor.resources import find_bundled_directory
-from tests.support.exported_folders import list_text, read_values
+from tests.support.exported_folders import list_text, read_values, write_export_directory
 from tests.support.two_regions import (
     ACTIVE_ACTIVE,
     PRIMARY,

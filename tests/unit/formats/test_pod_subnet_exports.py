@@ -9,7 +9,6 @@ import pytest
 import yaml
 
 from advisor import api, presets
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.changes.transition import Transition
 from advisor.errors import ExportError
@@ -21,6 +20,7 @@ from advisor.formats.steps.blocks import list_pasted_lines
 from advisor.formats.steps.step import Phase, Procedure
 from advisor.formats.writing import coverage_of, export
 from advisor.model.paths import replace
+from tests.support.exported_folders import write_export_directory
 from tests.support.pod_subnet_designs import (
     CASES,
     POD_CIDRS,

@@ -8,14 +8,13 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import write_export_directory
 from advisor.catalog import bundled
 from advisor.errors import NotFoundError
 from advisor.formats.writing import export
 from advisor.inputs import InputOptions, resolve, resolve_fleet, split_clusters, walk
 from advisor.inputs.discovery import NoClusterFilesError
 from advisor.inputs.manifest_files import read_named_folders
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, write_export_directory
 from tests.support.root_module import MAIN
 
 EKSCTL = """\

@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from advisor.actions.export.folder import update_export_directory
 from advisor.decisions.options import options
 from advisor.formats import writing
 from advisor.model import paths
@@ -18,7 +17,7 @@ from advisor.recommend.context import DerivationContext
 from advisor.recommend.derivation.derive import derive_design
 from advisor.recommend.stages.ingress import choose_load_balancer
 from advisor.session import Session
-from tests.support.exported_folders import ANSWERS
+from tests.support.exported_folders import ANSWERS, update_export_directory
 from tests.unit.recommend.records import CATALOG, EXISTS, TOOL, kops
 from tests.unit.recommend.sessions import get_context
 

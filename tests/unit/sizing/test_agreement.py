@@ -8,7 +8,7 @@ from math import ceil
 import pytest
 
 from advisor import api, presets
-from advisor.actions.repair import propose_fix
+from advisor.actions.fix.repair import propose_fix
 from advisor.model import paths
 from advisor.scenarios import ScenarioId
 from advisor.session import Session

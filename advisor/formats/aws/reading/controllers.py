@@ -22,6 +22,7 @@ from advisor.formats.aws.resources import AwsResource, AwsResources, get_chart_n
 from advisor.formats.aws.values import render_with_placeholders, walk_strings
 from advisor.formats.iam_policy import match_text
 from advisor.formats.import_result import Place
+from advisor.model.values.lists import wrap_in_list
 
 CLUSTER_AUTOSCALER: Final = "cluster-autoscaler"
 KARPENTER: Final = "karpenter"
@@ -148,7 +149,7 @@ def list_allowed_actions(value: Any) -> Iterator[str]:
     if isinstance(value, dict):
         if value.get("Effect") == "Allow" and "Action" in value:
             actions = value["Action"]
-            action_list = actions if isinstance(actions, list) else [actions]
+            action_list = wrap_in_list(actions)
             for action in action_list:
                 yield render_with_placeholders(action) or ""
             return

@@ -9,6 +9,7 @@ from advisor.formats.aws.properties import PropertyValue
 from advisor.formats.import_result import ValueOrigin
 from advisor.formats.importing.node_groups import ImportedNodeGroup
 from advisor.formats.reader_context import DesignRecorder, SourcedValue, get_nested
+from advisor.model.values.lists import wrap_in_list
 from advisor.model.vocabulary import TaintEffect
 
 _SUBSTITUTION: Final = r"\$\([^)\n]*\)|\$\{[^}\n]*\}|\{\{[^}\n]*\}\}|`[^`\n]*`"
@@ -72,7 +73,7 @@ def _list_assignments(table: Any) -> list[str]:
         return []
     pairs = []
     for key, entry in table.items():
-        values = entry if isinstance(entry, list) else [entry]
+        values = wrap_in_list(entry)
         pairs += [f"{key}={value}" for value in values]
     return pairs
 

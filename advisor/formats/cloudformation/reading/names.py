@@ -9,6 +9,7 @@ from typing import Any, Final, NamedTuple
 from advisor.formats.cloudformation.reading.references import PSEUDO_PARAMETERS
 from advisor.formats.import_result import Place
 from advisor.formats.yaml.documents import Tree
+from advisor.model.values.lists import wrap_in_list
 
 _IN_SUB: Final = re.compile(r"\$\{\s*([A-Za-z0-9:]+)(?:\.[A-Za-z0-9.:]+)?\s*\}")
 _ESCAPED: Final = re.compile(r"\$\{![^}]*\}")
@@ -38,7 +39,7 @@ def find_name_usages(document: Tree, number: int = 0) -> Iterator[NameUsage]:
 
 def _find_usages_in_attributes(tree: Tree, place: Place) -> Iterator[NameUsage]:
     before = tree.get("DependsOn")
-    old_items = before if isinstance(before, list) else [before]
+    old_items = wrap_in_list(before)
     for each in old_items:
         if isinstance(each, str):
             yield NameUsage(each, "resource", (*place, "DependsOn"))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final, NoReturn
 
-from advisor.formats.aws.reader import find_eks_cluster, read_eks_cluster
+from advisor.formats.aws.cluster_import import find_eks_cluster, read_eks_cluster
 from advisor.formats.aws.reading.context import ResourceImport
 from advisor.formats.aws.reading.unread import NO_FIELD_REASON, report_unread_resources
 from advisor.formats.aws.resource_types import (

@@ -11,6 +11,7 @@ from advisor.formats.cloudformation.reading.references import NestedStacks
 from advisor.formats.import_result import Diagnostic, Place
 from advisor.formats.yaml.documents import Tree
 from advisor.model.text import printable
+from advisor.model.values.lists import wrap_in_list
 
 _NESTED: Final = ("AWS::CloudFormation::Stack", "AWS::Serverless::Application")
 _CDK_PROVIDER_PREFIX: Final = "awscdkawseks"
@@ -52,7 +53,7 @@ def _build_unread_warning(place: Place, message: str, remedy: str) -> Diagnostic
 
 def _report_macros(document: Tree, number: int) -> Iterator[Diagnostic]:
     stated = document.get("Transform")
-    items = stated if isinstance(stated, list) else [stated]
+    items = wrap_in_list(stated)
     for each in items:
         name = each.get("Name") if isinstance(each, dict) else each
         if isinstance(name, str) and name not in _HARMLESS:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.exporting.shell import format_command
 from advisor.model.design import Design
 
 KEY_STACK_FILE: Final = "aws/secrets-key.yaml"
@@ -14,12 +13,3 @@ def needs_prepared_key(design: Design) -> bool:
     """Return whether the design asks for a customer managed key without naming one."""
     security = design.security
     return design.control_plane.managed and security.secrets_encryption and not security.kms_key
-
-
-def format_key_arn_lookup(alias: str, region: str) -> str:
-    """Return a shell substitution that expands to the ARN of the key behind ``alias``."""
-    command = format_command(
-        *("aws", "kms", "describe-key", "--region", region, "--key-id", alias),
-        *("--query", "KeyMetadata.Arn", "--output", "text"),
-    )
-    return f"$({command})"

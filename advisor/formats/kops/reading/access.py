@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from advisor.formats.kops.reader import KopsImportContext
+from advisor.formats.kops.import_context import KopsImportContext
 from advisor.formats.kops.reading.user_access import read_user_access
 from advisor.formats.reader_context import get_nested
 from advisor.model.vocabulary import Authorization, UserAuthentication

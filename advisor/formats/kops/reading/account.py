@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from advisor.formats.account_keys import ACCOUNT_ID_KEY
 from advisor.formats.importing.account import read_tag_mapping, record_account_id, record_boundary
-from advisor.formats.kops.reader import KopsImportContext
+from advisor.formats.kops.import_context import KopsImportContext
 
 
 def read_account(case: KopsImportContext) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from advisor.formats.kops.reader import KopsImportContext, read_dns_type
+from advisor.formats.kops.import_context import KopsImportContext, read_dns_type
 from advisor.formats.reader_context import DocumentView
 from advisor.model.vocabulary import (
     ApiDns,

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final
 
 from advisor.formats.import_result import Place
-from advisor.formats.kops.reader import (
+from advisor.formats.kops.import_context import (
     KopsImportContext,
     is_kops_document,
     parse_cluster_manifest,

@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import zip_longest
 from typing import Final
 
-from advisor.formats.kops.reader import (
+from advisor.formats.kops.import_context import (
     KopsImportContext,
     KopsInstanceGroup,
     find_first_differing_value,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from ipaddress import ip_network
 from typing import Final
 
-from advisor.formats.kops.reader import KopsImportContext, read_dns_type
+from advisor.formats.kops.import_context import KopsImportContext, read_dns_type
 from advisor.formats.reader_context import DocumentView
 from advisor.model.vocabulary import ApiDns, ApiLoadBalancer, PrivatePath, Scheme
 

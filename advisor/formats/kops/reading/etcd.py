@@ -6,7 +6,7 @@ import re
 from typing import Final
 
 from advisor.formats.importing.node_groups import assume_account_encryption
-from advisor.formats.kops.reader import KopsImportContext, parse_duration_minutes
+from advisor.formats.kops.import_context import KopsImportContext, parse_duration_minutes
 from advisor.formats.reader_context import DocumentView, slugify_name
 from advisor.model.vocabulary import EtcdTopology
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from advisor.formats.kops.reader import KopsImportContext, KopsInstanceGroup
+from advisor.formats.kops.import_context import KopsImportContext, KopsInstanceGroup
 from advisor.formats.reader_context import get_nested
 from advisor.plan.nodes.device_plugins import DevicePlugin
 from advisor.plan.presence import SOFTWARE_FIELD

@@ -8,7 +8,11 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from advisor.formats.import_result import ValueOrigin
-from advisor.formats.kops.reader import KopsImportContext, KopsInstanceGroup, get_imported_zones
+from advisor.formats.kops.import_context import (
+    KopsImportContext,
+    KopsInstanceGroup,
+    get_imported_zones,
+)
 from advisor.formats.kops.reading.installed_software import declare_autoscaling
 from advisor.formats.kops.reading.instances import (
     infer_architecture,

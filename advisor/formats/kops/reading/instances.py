@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from advisor.formats.import_result import Place, ValueOrigin
-from advisor.formats.kops.reader import KopsImportContext, KopsInstanceGroup
+from advisor.formats.kops.import_context import KopsImportContext, KopsInstanceGroup
 from advisor.formats.reader_context import DocumentView, SourcedValue
 from advisor.model.vocabulary import Architecture, ContainerRuntime, ImageFamily
 

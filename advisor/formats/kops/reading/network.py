@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from ipaddress import ip_network
 from typing import Final
 
-from advisor.formats.kops.reader import (
+from advisor.formats.kops.import_context import (
     KopsImportContext,
     KopsManifestSubnet,
     get_imported_zones,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.kops.reader import KopsImportContext
+from advisor.formats.kops.import_context import KopsImportContext
 from advisor.formats.reader_context import DocumentView
 from advisor.model.vocabulary import CiliumIdentity, Cni, Encryption, IngressController, KubeProxy
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from advisor.formats.importing.user_access import AccessCollector
-from advisor.formats.kops.reader import KopsImportContext
+from advisor.formats.kops.import_context import KopsImportContext
 from advisor.formats.reader_context import DocumentView
 from advisor.model.sections.company import GROUP_PREFIX
 from advisor.model.values.arns import parse_iam_arn

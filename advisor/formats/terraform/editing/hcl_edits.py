@@ -18,6 +18,7 @@ from advisor.formats.terraform.hcl.parser import (
 )
 from advisor.formats.terraform.hcl.values import SourceRange
 from advisor.formats.terraform.hcl.writer import HclExpression, quote_string
+from advisor.model.values.lists import wrap_in_list
 
 if TYPE_CHECKING:
     from tree_sitter import Node
@@ -145,7 +146,7 @@ class HclSource:
         if operands := self._list_operands(*_CONVERSIONS):
             return operands[0].replace(old, value, is_ordered=is_ordered)
         # A function's result has the position of its first argument, which may differ from it.
-        elements = old if isinstance(old, list) else [old]
+        elements = wrap_in_list(old)
         words = {"null" if e is None else _render_inline_value(e).strip('"') for e in elements}
         if not self._is_literal() or set(self._list_words()) != words:
             raise NotEditableError("the value is not a literal")

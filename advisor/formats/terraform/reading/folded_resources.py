@@ -20,6 +20,7 @@ from advisor.formats.terraform.references import (
     split_address,
     strip_instance_key,
 )
+from advisor.model.values.lists import wrap_in_list
 
 _ATTACHMENT: Final = "aws_iam_role_policy_attachment"
 _OPAQUE_ATTACHMENTS: Final = frozenset(
@@ -72,7 +73,7 @@ def _fold_role_policies(
         if role.address not in resources:
             continue
         listed = role.values.get("managed_policy_arns") or []
-        listed_arns = listed if isinstance(listed, list) else [listed]
+        listed_arns = wrap_in_list(listed)
         attached = [
             *arns.get(role.address, ()),
             *listed_arns,

@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from advisor.formats.aws.values import ResourceReference, UnknownValue
 from advisor.formats.terraform.references import ReferenceResolver, TerraformResourceInstance, Tree
+from advisor.model.values.lists import wrap_in_list
 
 _ENDPOINT: Final = "aws_vpc_endpoint"
 _ENDPOINT_LISTS: Final = {
@@ -60,7 +61,7 @@ class _ConnectionFolder:
         for name, listed in _ENDPOINT_LISTS.items():
             inline = self._read(endpoint, f"{name}_ids") or []
             linked = self.list_linked(endpoint, f"{_ENDPOINT}_{name}_association", f"{name}_id")
-            inline_ids = inline if isinstance(inline, list) else [inline]
+            inline_ids = wrap_in_list(inline)
             ids = [*inline_ids, *linked]
             properties[listed] = [self._resolve(each, f"aws_{name}") for each in ids]
         switches = self.list_linked(endpoint, _PRIVATE_DNS, "private_dns_enabled")

@@ -16,6 +16,7 @@ from advisor.formats.terraform.references import (
     TerraformResourceInstance,
     split_address,
 )
+from advisor.model.values.lists import wrap_in_list
 
 CLUSTER: Final = "aws_eks_cluster"
 _IN_VPC: Final = frozenset(
@@ -47,7 +48,7 @@ class _OwnershipResolver:
             value = value.get(key) if isinstance(value, dict) else None
         kind = REFERENCE_ARGUMENTS[path[-1]]
         known = self._references
-        references = value if isinstance(value, list) else [value]
+        references = wrap_in_list(value)
         found = {
             each.resource if isinstance(each, ResourceReference) else known.find_by_id(each, kind)
             for each in references

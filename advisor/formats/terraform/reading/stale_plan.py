@@ -18,6 +18,7 @@ from advisor.formats.terraform import redact_unexpected_errors
 from advisor.formats.terraform.reading.plan_json import list_instances, parse_plan_json
 from advisor.formats.terraform.reading.static_plan import build_static_plan
 from advisor.formats.terraform.references import TerraformResourceInstance, Tree
+from advisor.model.values.lists import wrap_in_list
 
 _COMPARED_TYPES: Final = re.compile(
     r"aws_(?:eks_\w+|autoscaling_group|launch_template|vpc|subnet|nat_gateway)"
@@ -132,7 +133,7 @@ def _unwrap_block(value: Any) -> Any:
 
 def _normalize(value: Any) -> set[str]:
     """Return a scalar or list without its type and order; empty if any part is unknown."""
-    items = value if isinstance(value, list) else [value]
+    items = wrap_in_list(value)
     if not all(isinstance(each, str | int | float) and each != "" for each in items):
         return set()
     return {str(each).lower() for each in items}

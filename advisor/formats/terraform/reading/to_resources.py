@@ -44,6 +44,7 @@ from advisor.formats.terraform.resource_types import (
     ResourceTypeMapping,
     to_terraform_argument,
 )
+from advisor.model.values.lists import wrap_in_list
 from advisor.text import capitalize_first
 
 _NOT_YET: Final = "known after apply"
@@ -254,7 +255,7 @@ class ResourceConverter:
 
     def _joins_cluster_by_unknown_tag(self, group: TerraformResourceInstance, tags: Any) -> bool:
         """Whether an Auto Scaling group in a cluster's module has tags that cannot be read."""
-        listed = tags if isinstance(tags, list) else [tags]
+        listed = wrap_in_list(tags)
         marks = group.unknown if isinstance(group.unknown, dict) else {}
         if marks.get("tag") is not True and not any(isinstance(e, UnknownValue) for e in listed):
             return False
@@ -407,7 +408,7 @@ class ResourceConverter:
         if not routes:
             return {}
         found: Tree = {}
-        listed = routes if isinstance(routes, list) else [routes]
+        listed = wrap_in_list(routes)
         for number, route in enumerate(listed):
             stated = route if isinstance(route, dict) else {"CidrBlock": route}
             properties = {_OF_ROUTES.get(key, key): value for key, value in stated.items()}

@@ -19,6 +19,7 @@ from advisor.formats.terraform.hcl.writer import (
 from advisor.formats.terraform.takeover.resources import ADDON, CLUSTER, LOG_GROUP, NODE_GROUP
 from advisor.model.sections.running_resource import RunningResource
 from advisor.model.text import printable
+from advisor.model.values.lists import wrap_in_list
 
 _MAP_ARGUMENTS: Final = frozenset({"tags", "labels"})
 _ARGUMENT_NAME: Final = re.compile(r"[a-z][a-z0-9_]*")
@@ -149,7 +150,7 @@ def _convert_arguments(arguments: Mapping[str, Any]) -> Iterator[tuple[str, Any]
                 f'Cannot export: invalid argument "{printable(str(name))}" in origin.resources.',
                 hint="Import it again: k8s-advisor import --live eks:NAME --overwrite",
             )
-        nested = value if isinstance(value, list) else [value]
+        nested = wrap_in_list(value)
         if name not in _MAP_ARGUMENTS and nested and all(isinstance(e, Mapping) for e in nested):
             blocks[name] = [NestedBlock(_convert_arguments(each)) for each in nested]
         else:

@@ -6,6 +6,7 @@ import json
 from typing import Final
 
 from advisor.formats.terraform.hcl.parser import list_blocks, parse_source
+from advisor.model.values.lists import wrap_in_list
 
 BACKEND_FILE: Final = "backend.tf"
 _KINDS: Final = ("backend", "cloud")
@@ -28,7 +29,7 @@ def has_json_backend(source: bytes) -> bool:
     """Return whether a ``.tf.json`` file has a ``backend`` or ``cloud`` block."""
     try:
         settings = json.loads(source)["terraform"]
-        blocks = settings if isinstance(settings, list) else [settings]
+        blocks = wrap_in_list(settings)
         return any(kind in block for block in blocks for kind in _KINDS)
     except (ValueError, TypeError, KeyError, RecursionError):
         return False

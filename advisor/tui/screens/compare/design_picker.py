@@ -10,11 +10,12 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple
 from textual.app import App
 
 from advisor import presets
-from advisor.decisions.conditions import describe_stack, is_self_managed_stack
+from advisor.decisions.conditions import describe_stack
 from advisor.decisions.decision import Value
 from advisor.decisions.offers import get_answer
 from advisor.errors import AdvisorError
 from advisor.model.design import is_imported
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.recommend.answers.applying import get_question
 from advisor.tui.screens.compare.screen import CompareScreen
 from advisor.tui.screens.compare.shared_page import ComparedDesign

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from advisor import decisions
-from advisor.actions.saving_defaults import save_defaults
+from advisor.actions.company_defaults import save_defaults
 from advisor.decisions.questions.company import ROLES
 from advisor.errors import AdvisorError
 from advisor.model.vocabulary import Permissions

@@ -9,9 +9,10 @@ from advisor.actions.export.tool_choice import (
     assess_target,
     describe_target,
 )
-from advisor.decisions.conditions import describe_stack, is_self_managed_stack
+from advisor.decisions.conditions import describe_stack
 from advisor.decisions.offers import name_tool
 from advisor.errors import AdvisorError
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.vocabulary import Tool
 from advisor.report.wording.recommendations import describe_platform_change
 from advisor.text import join_sentences

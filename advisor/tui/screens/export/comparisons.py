@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from advisor.actions.export import tool_choice
 from advisor.actions.export.addon_checklist import AddonChecklist, AddonPrice, price_addon
 from advisor.actions.export.tool_choice import ToolOption, ToolRecommendation
+from advisor.actions.fix.repair import FixProposer
 from advisor.actions.problems import Problem, iter_problem_lists
-from advisor.actions.repair import FixProposer
 from advisor.formats.writing import targets
 from advisor.savings import SavingsList
 from advisor.session import Session

@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING, Final
 from textual.content import Content
 
 from advisor.actions.export.tool_choice import describe_target
-from advisor.decisions.conditions import describe_stack, goes_without_domain, is_self_managed_stack
+from advisor.decisions.conditions import describe_stack, goes_without_domain
 from advisor.formats.steps.lines import Command, Heading
+from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.report.wording.scenarios import describe_unprotected
 from advisor.tui.rendering.theme import ERROR, KEY, MUTED, RECOMMENDED, SUCCESS, WARNING
 from advisor.tui.screens.export.rows import join_lines, render_star

@@ -13,7 +13,7 @@ from advisor.actions.export.folder import (
     PlannedFolder,
     write_planned_folder,
 )
-from advisor.actions.export.node_offers import KeptNodes, offer_keeping_nodes
+from advisor.actions.export.node_offers import KeptNodesOffer, offer_keeping_nodes
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.formats.steps.lines import Detail
 from advisor.model.text import printable
@@ -87,6 +87,6 @@ async def _accepts_changes(
     return answer == _WRITE.id
 
 
-def _keep_nodes(app: App[Any], work: OpenDesign, kept: KeptNodes) -> None:
+def _keep_nodes(app: App[Any], work: OpenDesign, kept: KeptNodesOffer) -> None:
     work.replace(kept.evaluation.design, _KEEP.label)
     app.notify("The design now keeps the nodes. Nothing was written yet.")

@@ -10,7 +10,6 @@ import pytest
 import yaml
 
 from advisor import api, presets
-from advisor.actions.export.folder import update_export_directory, write_export_directory
 from advisor.catalog import bundled
 from advisor.changes.update_behavior import get_update_behavior
 from advisor.formats.aws.writing.access_entries import describe_creator_removal, list_access_entries
@@ -33,6 +32,7 @@ from tests.support.access_designs import (
     build_design,
     grant,
 )
+from tests.support.exported_folders import update_export_directory, write_export_directory
 from tests.support.step_scripts import find_misnamed_steps, shellcheck
 
 CONFIG_MAP = {"identity.eks_auth_mode": "CONFIG_MAP"}

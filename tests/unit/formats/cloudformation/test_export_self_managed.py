@@ -13,7 +13,6 @@ import pytest
 import yaml
 
 from advisor import __version__
-from advisor.actions.export.folder import write_export_directory
 from advisor.actions.export_history.target_design import convert_node_groups_to_tool
 from advisor.catalog.snapshot import bundled
 from advisor.decisions.conditions import STACK_GAPS
@@ -27,7 +26,7 @@ from advisor.model.design import Design
 from advisor.model.paths import replace
 from advisor.presets import load
 from tests.support.cloudformation_templates import refusals_of_machines
-from tests.support.exported_folders import read_install_script, read_values
+from tests.support.exported_folders import read_install_script, read_values, write_export_directory
 from tests.support.programs import require_bash_4
 from tests.support.self_managed_stacks import Document, resolve, scripts, whole_scripts
 from tests.support.stack_nodes.fake_aws import is_allowed

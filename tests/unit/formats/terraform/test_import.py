@@ -114,7 +114,7 @@ def test_an_unexpected_error_reveals_no_value_of_the_plan(monkeypatch: pytest.Mo
     def broken(*_: Any) -> None:
         raise ValueError("hsuh"[::-1])  # a traceback shows this line as it stands
 
-    monkeypatch.setattr("advisor.formats.aws.reader.read_resources", broken)
+    monkeypatch.setattr("advisor.formats.aws.cluster_import.read_resources", broken)
     with pytest.raises(RuntimeError) as problem:
         imported(plans.plan())
     assert "hush" not in "".join(traceback.format_exception(problem.value))

@@ -8,7 +8,6 @@ from itertools import pairwise
 import pytest
 
 from advisor import api, presets
-from advisor.actions.export.targets import list_platform_targets
 from advisor.actions.new_design import suggest_designs
 from advisor.decisions.needs.need_tests import INTERNET_EGRESS
 from advisor.model import paths
@@ -21,6 +20,7 @@ from advisor.recommend.answers.applying import get_question
 from advisor.rules import Severity
 from advisor.session import Session
 from tests.support.new_design import build_answers
+from tests.support.platform_targets import list_platform_targets
 from tests.unit.recommend.sessions import get_context
 from tests.unit.recommend.start_answers import draw_answers, propose, summarize
 

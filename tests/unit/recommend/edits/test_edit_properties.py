@@ -5,9 +5,9 @@ import random
 import pytest
 
 from advisor import api, decisions
+from advisor.actions.fix.repair import propose_fix
 from advisor.actions.new_design import suggest_designs
 from advisor.actions.problems import iter_problem_lists
-from advisor.actions.repair import propose_fix
 from advisor.decisions import Input
 from advisor.model import paths
 from advisor.model.derived_fields import remove_record

@@ -6,12 +6,11 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final, NamedTuple
 
-from advisor.actions.finding_fix import (
-    explain_unapplied,
-    select_rollout_losses,
-)
-from advisor.actions.fix_selection import AssessedFix, FixSelector, classify_change
-from advisor.actions.partial_fixes import (
+from advisor.actions.editing.field_change import FixFieldChange
+from advisor.actions.editing.rollout_risks import select_rollout_losses
+from advisor.actions.fix.finding_fix import explain_unapplied
+from advisor.actions.fix.fix_selection import AssessedFix, FixSelector, classify_change
+from advisor.actions.fix.partial_fixes import (
     NODE_GROUP_PATH,
     remove_node_groups,
     select_other_groups,
@@ -22,7 +21,6 @@ from advisor.changes.transition import Transition
 from advisor.changes.update_behavior import (
     AUTH_MODE,
     FieldUpdate,
-    UpdateBehavior,
     classify_field,
 )
 from advisor.cost.estimate import Bill
@@ -33,18 +31,6 @@ from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import Certainty, is_assumed, knowledge
 from advisor.rules import Finding, RuleBook, Severity
 from advisor.session import ChangeEffect, Changes, Session, apply_changes, compute_effect
-
-
-class FixFieldChange(NamedTuple):
-    """The old and new value of one field, as plain Python values.
-
-    ``how`` is the update behavior on a running cluster, or ``None`` if the cluster is not deployed.
-    """
-
-    path: str
-    old: Any
-    new: Any
-    how: UpdateBehavior | None = None
 
 
 @dataclass(frozen=True, slots=True)

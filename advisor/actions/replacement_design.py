@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 
 from advisor.actions.context import Context
-from advisor.actions.repair import RepairOutcome, apply_automatic_fixes
+from advisor.actions.fix.repair import RepairOutcome, apply_automatic_fixes
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design, Origin
 from advisor.rules import Severity

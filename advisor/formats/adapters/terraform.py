@@ -39,7 +39,7 @@ class TerraformFormat(Format):
 
     def collect_file(self, file: InputFile, access: FileAccess, variables: Variables) -> FileSet:
         if Path(file.name).name == TERRAGRUNT_FILE:
-            from advisor.formats.terragrunt.discovery import require_unit
+            from advisor.formats.terragrunt_discovery.discovery import require_unit
 
             return require_unit(file, access, variables)
         from advisor.formats.terraform.discovery.files import collect_file
@@ -50,7 +50,7 @@ class TerraformFormat(Format):
         self, folder: Path, access: FileAccess, variables: Variables
     ) -> FileSet | None:
         if access.allows(path := folder / TERRAGRUNT_FILE) and access.is_file(path):
-            from advisor.formats.terragrunt.discovery import collect_unit
+            from advisor.formats.terragrunt_discovery.discovery import collect_unit
 
             return collect_unit(access.read(path), access, variables)
         from advisor.formats.terraform.discovery.files import collect_root_module

@@ -10,15 +10,15 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any, Final, NamedTuple
 
-from advisor.actions.finding_fix import (
+from advisor.actions.editing.rollout_risks import select_rollout_losses
+from advisor.actions.fix.finding_fix import (
     explain_missing_consent,
     explain_unapplied_fix,
     explain_worse_scenarios,
     find_fix,
     select_losses_of_error_fix,
-    select_rollout_losses,
 )
-from advisor.actions.partial_fixes import (
+from advisor.actions.fix.partial_fixes import (
     find_groups_that_need_consent,
     resolves_other_groups,
     select_other_groups,

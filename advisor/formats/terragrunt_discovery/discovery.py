@@ -33,10 +33,10 @@ from advisor.formats.terraform.terragrunt.config import (
 )
 from advisor.formats.terraform.terragrunt.project import Project, to_absolute
 from advisor.formats.terraform.terragrunt.units import Unit, UnitGraph
-from advisor.formats.terragrunt.dependents import DependentFinder
-from advisor.formats.terragrunt.disk_project import DiskProject, is_setting_name
-from advisor.formats.terragrunt.environments import UnitEnvironments
-from advisor.formats.terragrunt.relations import relate_units
+from advisor.formats.terragrunt_discovery.dependents import DependentFinder
+from advisor.formats.terragrunt_discovery.disk_project import DiskProject, is_setting_name
+from advisor.formats.terragrunt_discovery.environments import UnitEnvironments
+from advisor.formats.terragrunt_discovery.relations import relate_units
 from advisor.model.gaps import Gap, GapKind
 from advisor.model.shell import quote_shell_word
 from advisor.model.text import printable

@@ -6,10 +6,15 @@ counts of ``check``, the MCP server, the wizard, ``fix`` and ``advise`` all star
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any, Final, NamedTuple
 
-from advisor.actions.partial_fixes import get_node_group
+from advisor.actions.editing.rollout_risks import (
+    NEEDS_UPGRADE_PLAN,
+    VERSION_FIELD,
+    changes_minor_version,
+)
+from advisor.actions.fix.partial_fixes import get_node_group
 from advisor.changes import Loss, LossKind, describe_losses
 from advisor.changes.guards.network import list_disabled_vpc_dns
 from advisor.changes.transition import Transition
@@ -22,25 +27,16 @@ from advisor.changes.update_behavior import (
 )
 from advisor.errors import NotFoundError
 from advisor.evaluate import Evaluation, compute_fix_changes
-from advisor.model.design import Design, is_imported
+from advisor.model.design import is_imported
 from advisor.rules import BROKEN_RULE, RuleBook
 from advisor.scenarios import ScenarioChange
 from advisor.text import pluralize
 from advisor.versions import parse_major_minor
 
 NEEDS_MANUAL_DECISION: Final = "this finding requires a manual decision"
-NEEDS_UPGRADE_PLAN: Final = (
-    "an upgrade also changes add-ons and AMIs, one minor version at a time; plan it with "
-    "k8s-advisor upgrade"
-)
 _NO_DOWNGRADE: Final = (
     "a running cluster cannot go back to an older Kubernetes version; set the version that it runs"
 )
-_VERSION: Final = "kubernetes.version"
-_LOSSES_THAT_A_DIFF_SHOWS: Final = frozenset(
-    {LossKind.INTERRUPTION, LossKind.ARCHITECTURE, LossKind.PERFORMANCE, LossKind.CAPACITY,
-     LossKind.TRAFFIC, LossKind.VISIBILITY, LossKind.COMMITMENT}
-)  # fmt: skip
 
 
 class Fix(NamedTuple):
@@ -83,33 +79,11 @@ def find_fix(
     if not (running or is_imported(design)):
         return Fix(values)
     if changes_minor_version(design, values):
-        old, new = map(parse_major_minor, (design.kubernetes.version, values[_VERSION]))
+        old, new = map(parse_major_minor, (design.kubernetes.version, values[VERSION_FIELD]))
         return Fix({}, NEEDS_UPGRADE_PLAN if new > old else _NO_DOWNGRADE)
     supported, reason = restrict_changes_for_running_cluster(design, values)
     skipped = {get_node_group(path) for path in values.keys() - supported.keys()} - {""}
     return Fix(supported, reason, frozenset(skipped))
-
-
-def changes_minor_version(design: Design, values: Mapping[str, Any]) -> bool:
-    """Return whether ``values`` move ``design`` to another minor version of Kubernetes."""
-    wanted = values.get(_VERSION)
-    return isinstance(wanted, str) and parse_major_minor(wanted) != parse_major_minor(
-        design.kubernetes.version
-    )
-
-
-def select_rollout_losses(
-    losses: Iterable[Loss], before: Design, after: Design
-) -> tuple[Loss, ...]:
-    """Return the losses that happen on the way to ``after``, as opposed to its lasting traits."""
-    old, new = before.kubernetes.version, after.kubernetes.version
-    is_patch = old != new and not changes_minor_version(before, {_VERSION: new})
-    return tuple(
-        loss
-        for loss in losses
-        if loss.kind not in _LOSSES_THAT_A_DIFF_SHOWS
-        and not (is_patch and loss.kind is LossKind.VERSION)
-    )
 
 
 def select_losses_of_error_fix(losses: Iterable[Loss], transition: Transition) -> list[Loss]:

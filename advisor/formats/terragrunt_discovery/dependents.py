@@ -14,8 +14,8 @@ from advisor.formats.deployments import describe_unreadable
 from advisor.formats.input_files import FileAccess, InputFile, Variables
 from advisor.formats.terraform.hcl.values import LimitError
 from advisor.formats.terraform.terragrunt.units import Unit, UnitGraph
-from advisor.formats.terragrunt.disk_project import DiskProject
-from advisor.formats.terragrunt.relations import describe_excluded_unit
+from advisor.formats.terragrunt_discovery.disk_project import DiskProject
+from advisor.formats.terragrunt_discovery.relations import describe_excluded_unit
 from advisor.model.gaps import Gap, GapKind
 
 _STEPS_PER_UNIT: Final = 50_000

@@ -88,7 +88,7 @@ class CloudFormationFormat(ManifestFormat):
     def merge(
         self, parsed: ParsedDocuments, change: ExportChange, catalog: Catalog
     ) -> Sequence[DocumentEdit]:
-        from advisor.formats.bundled.account_merge import merge_account_first
+        from advisor.formats.adapters.account_merge import merge_account_first
         from advisor.formats.cloudformation.account_edits import edit_account
         from advisor.formats.cloudformation.patch import compute_template_edits
 

@@ -133,7 +133,7 @@ class EksctlFormat(ManifestFormat):
     def merge(
         self, parsed: ParsedDocuments, change: ExportChange, catalog: Catalog
     ) -> Sequence[DocumentEdit]:
-        from advisor.formats.bundled.account_merge import merge_account_first
+        from advisor.formats.adapters.account_merge import merge_account_first
         from advisor.formats.eksctl.account_edits import edit_account
         from advisor.formats.eksctl.patch import compute_edits
 
