@@ -1,4 +1,4 @@
-"""The resource types that several modules refer to."""
+"""The resource types and add-on names that several modules refer to."""
 
 from __future__ import annotations
 
@@ -41,3 +41,7 @@ SOFTWARE: Final = (ADDON, POD_IDENTITY_ASSOCIATION, *HELM_RELEASES)
 """The types that install a controller or give it credentials."""
 NODES: Final = (NODEGROUP, AUTO_SCALING_GROUP, FARGATE_PROFILE, INSTANCE)
 """The types that provide compute capacity."""
+
+
+NODE_MONITORING: Final = "eks-node-monitoring-agent"
+"""The add-on that detects unhealthy nodes for EKS node auto repair."""

@@ -4,6 +4,12 @@ from __future__ import annotations
 
 from typing import Final, NamedTuple
 
+from advisor.formats.aws.reading.addon_settings import (
+    ADDON_BY_FIELD,
+    CONFIGURABLE_ADDONS,
+    AddonConfiguration,
+    read_addon_settings,
+)
 from advisor.formats.aws.reading.context import (
     ResourceImport,
 )
@@ -22,12 +28,6 @@ from advisor.formats.aws.resource_types import (
     POD_IDENTITY_ASSOCIATION,
 )
 from advisor.formats.aws.resources import AwsResource, get_chart_name
-from advisor.formats.aws.writing.addons.configuration import (
-    ADDON_BY_FIELD,
-    CONFIGURABLE_ADDONS,
-    AddonConfiguration,
-    read_addon_settings,
-)
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import parse_addon_configuration
 from advisor.formats.yaml.documents import Tree

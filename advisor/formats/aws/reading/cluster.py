@@ -12,13 +12,13 @@ from advisor.formats.aws.reading.context import (
     explain_unknown_value,
     logical_id_to_slug,
 )
+from advisor.formats.aws.reading.managed_capabilities import record_capabilities
 from advisor.formats.aws.reading.protections import compare_flow_log_retention, read_log_encryption
 from advisor.formats.aws.resource_types import (
     LOG_GROUP,
     VPC,
 )
 from advisor.formats.aws.resources import AwsResource
-from advisor.formats.aws.writing.addons.managed_capabilities import record_capabilities
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import parse_cidr, slugify_name
 from advisor.model.vocabulary import (

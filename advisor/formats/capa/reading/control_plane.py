@@ -7,13 +7,13 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from advisor.errors import DocumentError
-from advisor.formats.aws.writing.addons.configuration import (
+from advisor.formats.aws.reading.addon_settings import (
     ADDON_BY_FIELD,
     CONFIGURABLE_ADDONS,
-    NODE_MONITORING,
     AddonConfiguration,
     read_addon_settings,
 )
+from advisor.formats.aws.resource_types import NODE_MONITORING
 from advisor.formats.capa.eks_control_plane import LOGS
 from advisor.formats.capa.reading.context import CapaImportContext, get_object_spec
 from advisor.formats.capa.reading.instances import (

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from advisor.formats.aws.writing.addons.configuration import (
+from advisor.formats.aws.reading.addon_settings import (
     ADDON_BY_FIELD,
     CONFIGURABLE_ADDONS,
     AddonConfiguration,
     read_addon_settings,
 )
-from advisor.formats.aws.writing.addons.managed_capabilities import record_capabilities
+from advisor.formats.aws.reading.managed_capabilities import record_capabilities
 from advisor.formats.eksctl.draft import EksctlImportContext
 from advisor.formats.import_result import Place
 from advisor.formats.reader_context import DocumentView, read_addon_configuration

@@ -6,8 +6,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
+from advisor.formats.aws.resource_types import NODE_MONITORING
 from advisor.formats.aws.writing.addons.configuration import (
-    NODE_MONITORING,
     build_coredns_values,
     build_kube_proxy_values,
     build_vpc_cni_values,
