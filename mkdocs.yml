@@ -106,4 +106,3 @@ nav:
       - Security: security.md
       - Third-party notices: third-party-notices.md
       - Changelog: changelog.md
-      - migration.md
