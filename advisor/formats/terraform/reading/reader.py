@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-from advisor.formats.aws.cluster_import import read_resources
+from advisor.formats.aws import cluster_import
 from advisor.formats.aws.values import UnknownValue
 from advisor.formats.import_result import ImportedField, ValueOrigin
 from advisor.formats.reader_context import DesignRecorder
@@ -35,7 +35,7 @@ def read_resources(documents: Sequence[Tree], catalog: Catalog) -> DesignRecorde
     """
     document = documents[0]
     kind = _INPUT_KINDS[document["terraform"]]
-    record = read_resources(load_resources(document), catalog)
+    record = cluster_import.read_resources(load_resources(document), catalog)
     record.readings = list(_convert_readings(record, kind))
     record.infer("provisioner.tool", Tool.TERRAFORM.value, None, f"the input is a Terraform {kind}")
     region = document["evidence"].region
