@@ -312,7 +312,7 @@ def _get_smallest_node_allocatable(
         min(known.values(), key=lambda kind: kind.vcpus),
         min(known.values(), key=lambda kind: kind.memory_gib),
     }
-    left = [compute_node_capacity(pool, kind, pods, design, catalog).left for kind in smallest]
+    left = [compute_node_capacity(pool, kind, pods, design, catalog).available for kind in smallest]
     return CpuAndMemory(
         float(min(each.vcpus for each in left)), float(min(each.memory_gib for each in left))
     )

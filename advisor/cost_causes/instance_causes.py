@@ -38,8 +38,8 @@ from advisor.model.vocabulary import NodeAutoscaler, Purchase
 from advisor.plan.capacity.comparison import compute_cluster_capacity
 from advisor.plan.capacity.required_sizes import (
     is_workload_assumed,
-    must_hold_peak,
     must_keep_spare_nodes,
+    must_run_peak_capacity,
 )
 from advisor.plan.capacity.sizing import SizingResult
 from advisor.plan.layout import pool_zones
@@ -182,7 +182,7 @@ def _explain_shortfall(
     smaller, larger = sorted((before, after), key=lambda each: each.instances.vcpus)
     nodes = smaller.instances.total
     needed = _grow_to_requirements(larger.evaluation, nodes)
-    if needed is None or needed.machines != larger.instances.total:
+    if needed is None or needed.node_count != larger.instances.total:
         return []
     shortfall = NodeShortfall(
         is_baseline=larger is before,
@@ -192,7 +192,7 @@ def _explain_shortfall(
         after_zone_outage=must_keep_spare_nodes(larger.evaluation.design),
     )
     own = _grow_to_requirements(smaller.evaluation, nodes)
-    if own is None or own.machines > nodes:  # it is too small even without the other's needs
+    if own is None or own.node_count > nodes:  # it is too small even without the other's needs
         return [shortfall]
     if needed.limit != "CPU":
         needs = [cause for cause in needs if not isinstance(cause, AddonRequests)]
@@ -288,5 +288,5 @@ def _measure_reserve(nodes: PricedInstances) -> Reserve | None:
 def _get_held_peak(evaluation: Evaluation) -> float:
     """Return the multiple of the normal load that the running nodes are sized for."""
     design = evaluation.design
-    is_held = must_hold_peak(design) or design.autoscaling.engine == NodeAutoscaler.NONE
+    is_held = must_run_peak_capacity(design) or design.autoscaling.engine == NodeAutoscaler.NONE
     return design.workload.peak_factor if is_held else 1

@@ -13,7 +13,7 @@ from typing import Any, Final, NamedTuple
 from advisor.catalog import Catalog
 from advisor.model.design import Design
 from advisor.plan.addresses.address_plan import list_deployed_subnets
-from advisor.plan.capacity.comparison import capacity_facts
+from advisor.plan.capacity.comparison import build_capacity_facts
 from advisor.plan.capacity.group_scaling_facts import build_group_scaling_facts
 from advisor.plan.components import control_plane, operations, worker_nodes
 from advisor.plan.components.ingress import build_ingress_facts, plan_ingress_resources
@@ -118,7 +118,7 @@ def _build_nat_facts(design: Design, _: Catalog) -> Mapping[str, Any]:
 
 FACTS: Final[tuple[Callable[[Design, Catalog], Mapping[str, Any]], ...]] = (
     *FACT_BUILDERS,
-    capacity_facts,
+    build_capacity_facts,
     build_group_scaling_facts,
     build_evidence_facts,
     build_vcpu_facts,

@@ -48,7 +48,7 @@ class _PlanFacts:
     def has_node_for(self, vcpus: float, memory_gib: float) -> bool | None:
         capacity = compute_cluster_capacity(self.design, self.catalog)
         return capacity and any(
-            pool.node.left.vcpus >= vcpus and pool.node.left.memory_gib >= memory_gib
+            pool.node.available.vcpus >= vcpus and pool.node.available.memory_gib >= memory_gib
             for pool in capacity.pools
         )
 

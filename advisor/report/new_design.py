@@ -137,7 +137,7 @@ def _explain_fewer_pods(suggestion: Suggestion, suggestions: Suggestions) -> str
 
 def _sum_vcpus_for_pods(evaluation: Evaluation) -> Decimal | None:
     capacity = compute_cluster_capacity(evaluation.design, evaluation.scenarios.catalog)
-    return capacity.left.vcpus if capacity else None
+    return capacity.available.vcpus if capacity else None
 
 
 def _explain_design(suggestion: Suggestion, suggestions: Suggestions) -> str:

@@ -220,7 +220,7 @@ class Workers:
             return ()
         names = [pool.name for pool in self._capacity.pools]
         aligned = []
-        for demand in self._capacity.list_demands(peak=peak, lose_a_zone=zone_lost):
+        for demand in self._capacity.list_demands(peak=peak, zone_outage=zone_lost):
             provided = dict(zip(names, demand.per_node, strict=True))
             per_node = tuple(provided.get(group.pool.name, 0) for group in self.groups)
             aligned.append(demand._replace(per_node=per_node))

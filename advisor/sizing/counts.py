@@ -380,9 +380,9 @@ def _compute_shape_bounds(
 def _set_sizes(design: Design, sizes: Mapping[str, PoolSize]) -> Design:
     def resize(pool: NodePool) -> NodePool:
         size = sizes.get(pool.name)
-        if size is None or (size.least, size.desired, size.most) == _get_counts(pool):
+        if size is None or (size.minimum, size.desired, size.maximum) == _get_counts(pool):
             return pool
-        counts = {"min": size.least, "desired": size.desired, "max": size.most}
+        counts = {"min": size.minimum, "desired": size.desired, "max": size.maximum}
         return pool.model_copy(update=counts)
 
     pools = tuple(map(resize, design.nodes.pools))

@@ -154,7 +154,7 @@ def is_bound_to_zones(pods: PodSet, zones: int) -> bool:
 
 
 def _list_open_groups(design: Design, capacity: ClusterCapacity) -> list[PoolCapacity]:
-    groups = [pool for pool in capacity.open_pools if not pool.accelerated and pool.most]
+    groups = [pool for pool in capacity.general_pools if not pool.accelerated and pool.size_limit]
     node_pools = {pool.name for pool in list_node_pools(design)}
     groups = [pool for pool in groups if pool.name in node_pools] or groups
     groups = [pool for pool in groups if pool.desired] or groups

@@ -39,7 +39,7 @@ from advisor.model.vocabulary import (
 )
 from advisor.plan.capacity.instance_ranges import uses_instance_categories
 from advisor.plan.capacity.node_templates import build_node_template
-from advisor.plan.capacity.required_sizes import must_hold_peak, must_keep_spare_nodes
+from advisor.plan.capacity.required_sizes import must_keep_spare_nodes, must_run_peak_capacity
 from advisor.plan.facts import max_pods_of_type, uses_prefix_delegation
 from advisor.plan.nodes.gpu_labels import declare_gpu_labels
 from advisor.plan.nodes.node_groups import follows_pods
@@ -103,7 +103,7 @@ class GroupSizer:
         self._pods = collect_cluster_pods(design, catalog)
         self._node_overhead_usd = estimate_node_overhead_usd(design, catalog)
         self._keeps_spare_nodes = must_keep_spare_nodes(design)
-        self._holds_peak = must_hold_peak(design)
+        self._holds_peak = must_run_peak_capacity(design)
 
     def size_group(
         self, group: PodGroup, base: NodePool, *, least: int = 1, prefer: str | None = None

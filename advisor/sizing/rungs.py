@@ -10,8 +10,8 @@ from typing import Final, NamedTuple
 from advisor.model.sections.shapes import has_only_totals
 from advisor.model.vocabulary import NODE_POOL_KINDS, NodeAutoscaler
 from advisor.plan.capacity.required_sizes import (
-    must_hold_peak,
     must_keep_spare_nodes,
+    must_run_peak_capacity,
     must_survive_zone_outage,
 )
 from advisor.plan.nodes.node_groups import follows_pods
@@ -51,7 +51,7 @@ class RungBuilder:
         self._layout, self._design, self._for_spot = layout, layout.design, for_spot
         self._group, workload = group, drop_addons(group).merged
         is_fixed = self._design.autoscaling.engine is NodeAutoscaler.NONE
-        sized = workload.peak if is_fixed or must_hold_peak(self._design) else workload.now
+        sized = workload.peak if is_fixed or must_run_peak_capacity(self._design) else workload.now
         self._pod_sets = [pods for pods in sized if pods.replicas]
         self.pods = sum(pods.replicas for pods in self._pod_sets)
         """The number of pods that the running nodes must hold."""

@@ -1,5 +1,5 @@
 """Computes what a node offers to pods, and how many nodes a workload needs.
 
-Start with ``required_sizes``. ``comparison`` sets the nodes against the workload, and
-``node_templates`` describes them as kube-scheduler sees them.
+Start with ``required_sizes``. ``comparison`` compares the capacity of the nodes with the workload,
+and ``node_templates`` describes the nodes as kube-scheduler sees them.
 """

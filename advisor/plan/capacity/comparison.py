@@ -1,7 +1,9 @@
 """Compares the allocatable capacity of a design's nodes with its workload.
 
-All results are lower bounds on the nodes needed, from ``advisor.plan.capacity.demands``. They count
-whole pods, whether the design lists them or states only their totals.
+A workload either lists its pod shapes (the requests and constraints of each Deployment or similar
+object), or has only totals, which are divided into pods of average size. ``demands`` turns both
+into amounts that the nodes must provide. No pod is scheduled here, so every node count is a lower
+bound.
 """
 
 from __future__ import annotations
@@ -23,7 +25,11 @@ from advisor.plan.capacity.demands import (
     compute_shape_bounds,
     name_scarcest_resource,
 )
-from advisor.plan.capacity.node_templates import build_node_templates, fits_auto_mode_default
+from advisor.plan.capacity.node_templates import (
+    build_node_templates,
+    find_instance_types,
+    fits_auto_mode_default,
+)
 from advisor.plan.capacity.sizing import (
     Demand,
     ResourceAmounts,
@@ -41,8 +47,8 @@ from advisor.plan.pods.pod_sets import AVERAGE_PODS, collect_ec2_pods
 from advisor.plan.traffic.data_transfer import worker_zones
 from advisor.scheduling import NodeTemplate, PodSet
 
-_NOTHING: Final = Decimal(0)
-_ZERO: Final = ResourceAmounts(_NOTHING, _NOTHING, _NOTHING)
+_ZERO: Final = Decimal(0)
+_NO_RESOURCES: Final = ResourceAmounts(_ZERO, _ZERO, _ZERO)
 
 
 class PoolCapacity(NamedTuple):
@@ -59,13 +65,21 @@ class PoolCapacity(NamedTuple):
     tainted: bool = False
 
     @property
-    def most(self) -> int:
+    def size_limit(self) -> int:
         """The largest of the minimum, desired and maximum sizes."""
         return max(self.minimum, self.desired, self.maximum)
 
-    def group(self, size: int, most: int | None) -> ScalableGroup:
-        """Return the node group as a sizing input that can grow from ``size`` to ``most`` nodes."""
-        return ScalableGroup(self.name, size, most, self.zones)
+    def to_scalable_group(self, size: int, max_size: int | None) -> ScalableGroup:
+        """Return the group as a sizing input that can grow from ``size`` to ``max_size``."""
+        return ScalableGroup(self.name, size, max_size, self.zones)
+
+
+class LoadCoverage(NamedTuple):
+    """How much of a load the nodes can run."""
+
+    share: float
+    """From 0 to 1."""
+    limiting_resource: str
 
 
 class ClusterCapacity(NamedTuple):
@@ -77,15 +91,21 @@ class ClusterCapacity(NamedTuple):
     peak: ResourceAmounts
     """The same requests at peak. The volume count does not grow."""
     pod_bounds: ShapeBounds
+    """What the pods demand of each node group."""
     oversized: PodSet | None = None
-    """The pods of average size, if no node that the cluster can launch holds one."""
+    """The pods of average size, if they are too large for every node that can launch."""
     growing: frozenset[str] | None = None
     """The only node groups that may grow. If None, the suitable ones are chosen."""
 
     @property
+    def has_pod_shapes(self) -> bool:
+        """Whether the workload lists its pod shapes, and not only totals."""
+        return self.pod_bounds.pods.has_shapes
+
+    @property
     def bounds(self) -> ShapeBounds | None:
-        """The bounds of the pods, or None if they say nothing about what each workload needs."""
-        return self.pod_bounds if self.pod_bounds.pods.has_shapes else None
+        """The same as ``pod_bounds`` if the workload lists its pod shapes, or else None."""
+        return self.pod_bounds if self.has_pod_shapes else None
 
     @property
     def nodes(self) -> int:
@@ -98,54 +118,54 @@ class ClusterCapacity(NamedTuple):
         return sum(pool.maximum for pool in self.pools)
 
     @property
-    def left(self) -> ResourceAmounts:
+    def available(self) -> ResourceAmounts:
         """The resources available to pods at the desired size."""
-        return _sum_amounts(pool.node.left.times(pool.desired) for pool in self.pools)
+        return _sum_amounts(pool.node.available.times(pool.desired) for pool in self.pools)
 
     @property
     def shares(self) -> dict[str, Decimal]:
         """The fraction of each available resource that the workload requests."""
-        return self.workload.shares_of(self.left)
+        return self.workload.compute_shares_of(self.available)
 
     @property
     def limiting_resource(self) -> tuple[str, Decimal]:
         """The most constrained resource and the fraction of it that is requested."""
-        return max(self.shares.items(), key=lambda each: each[1])
+        shares = self.shares
+        resource = max(shares, key=lambda name: shares[name])
+        return resource, shares[resource]
 
-    def nodes_needed(self, factor: Decimal | int = 1, *, peak: bool = False) -> int | None:
+    def count_needed_nodes(self, factor: Decimal | int = 1, *, peak: bool = False) -> int | None:
         """Return the nodes needed for ``factor`` times the workload, or None if no count is enough.
 
         Node groups fill to their desired sizes, then to their maximums, and only then exceed them.
         """
-        demands = self._list_demands(peak=peak, factor=factor)
+        demands = self._list_group_demands(peak=peak, factor=factor)
         sizes: Mapping[str, int] = {pool.name: 0 for pool in self.pools}
-        for limits in (
-            {pool.name: pool.desired for pool in self.pools},
-            {pool.name: pool.most for pool in self.pools},
-            None,
-        ):
-            fleet = self._grow(demands, sizes, limits)
-            if fleet.enough:
-                return fleet.machines
-            sizes = fleet.sizes
+        desired_sizes = {pool.name: pool.desired for pool in self.pools}
+        maximums = {pool.name: pool.size_limit for pool in self.pools}
+        for limits in (desired_sizes, maximums, None):
+            result = self._grow_groups(demands, sizes, limits)
+            if result.enough:
+                return result.node_count
+            sizes = result.sizes
         return None
 
     def check_peak_fit(self, sizes: Mapping[str, int]) -> SizingResult:
-        """Return whether node groups with the given sizes fit peak demand, and what limits them."""
-        return self._grow(self._list_demands(peak=True), sizes, sizes)
+        """Return whether node groups of these sizes fit peak demand, and what limits them."""
+        return self._grow_groups(self._list_group_demands(peak=True), sizes, limits=sizes)
 
     def grow_to_fit(self, sizes: Mapping[str, int], *, peak: bool) -> SizingResult:
         """Grow node groups from ``sizes`` until they fit the workload."""
-        return self._grow(self._list_demands(peak=peak), sizes, None)
+        return self._grow_groups(self._list_group_demands(peak=peak), sizes, limits=None)
 
     def scale_for_normal_load(
         self, sizes: Mapping[str, int], limits: Mapping[str, int]
     ) -> SizingResult:
         """Grow the node groups named in ``limits`` from ``sizes`` until they fit normal load."""
-        return self._grow(self._list_demands(peak=False), sizes, {**sizes, **limits})
+        return self._grow_groups(self._list_group_demands(peak=False), sizes, {**sizes, **limits})
 
     @property
-    def open_pools(self) -> tuple[PoolCapacity, ...]:
+    def general_pools(self) -> tuple[PoolCapacity, ...]:
         """The node groups without taints, or all of them if every one has taints."""
         return tuple(pool for pool in self.pools if not pool.tainted) or self.pools
 
@@ -157,182 +177,234 @@ class ClusterCapacity(NamedTuple):
         Node groups grow from ``start``, or their minimums, and to their maximums first. Single-AZ
         groups do not grow, because their AZ may be the one that fails.
         """
-        demands = self._list_demands(peak=peak, lose_a_zone=True)
+        demands = self._list_group_demands(peak=peak, zone_outage=True)
         minimums = start or {pool.name: pool.minimum for pool in self.pools}
-        maximums = {pool.name: pool.most for pool in self.pools}
-        fleet = self._grow(demands, minimums, maximums, lose_a_zone=True)
-        return fleet if fleet.enough else self._grow(demands, fleet.sizes, None, lose_a_zone=True)
+        maximums = {pool.name: pool.size_limit for pool in self.pools}
+        result = self._grow_groups(demands, minimums, maximums, zone_outage=True)
+        if result.enough:
+            return result
+        return self._grow_groups(demands, result.sizes, limits=None, zone_outage=True)
 
     def count_running_nodes(self, *, autoscaled: bool) -> Mapping[str, int]:
         """Return the fewest nodes of each group that run at normal load."""
         if not autoscaled:
             return {pool.name: pool.desired for pool in self.pools}
         minimums = {pool.name: pool.minimum for pool in self.pools}
-        limits = {pool.name: pool.most for pool in self.open_pools}
+        limits = {pool.name: pool.size_limit for pool in self.general_pools}
         return self.scale_for_normal_load(minimums, limits).sizes
 
-    def measure_zone_outage(
-        self, sizes: Mapping[str, int], *, peak: bool = True
-    ) -> tuple[float, str]:
-        """Return the share of the load that the worst AZ outage leaves, and what limits it."""
-        groups = tuple(pool.group(sizes[pool.name], sizes[pool.name]) for pool in self.pools)
-        demands = self.list_demands(peak=peak, lose_a_zone=True)
-        find_bottleneck = build_bottleneck_finder(demands, groups, lose_a_zone=True)
-        utilization, resource, _ = find_bottleneck([group.size for group in groups])
-        return 1 / max(1, utilization), resource
+    def measure_zone_outage(self, sizes: Mapping[str, int], *, peak: bool = True) -> LoadCoverage:
+        """Return the share of the load that still runs after the worst AZ outage, at ``sizes``."""
+        groups = tuple(
+            pool.to_scalable_group(sizes[pool.name], sizes[pool.name]) for pool in self.pools
+        )
+        demands = self.list_demands(peak=peak, zone_outage=True)
+        find_bottleneck = build_bottleneck_finder(demands, groups, zone_outage=True)
+        bottleneck = find_bottleneck([group.size for group in groups])
+        return LoadCoverage(1 / max(1, bottleneck.utilization), bottleneck.resource)
 
-    def list_demands(self, *, peak: bool, lose_a_zone: bool) -> list[Demand]:
-        """Return what the nodes must hold. No number of them meets that of oversized pods."""
-        groups = self._list_demands(peak=peak, lose_a_zone=lose_a_zone)
-        demands = [demand for group in groups for demand in group.demands]
+    def list_demands(self, *, peak: bool, zone_outage: bool) -> list[Demand]:
+        """Return all demands on the nodes as one list.
+
+        Pods that are too large for every node add a demand that no number of nodes can meet.
+        """
+        groups = self._list_group_demands(peak=peak, zone_outage=zone_outage)
+        demands: list[Demand] = []
+        for group in groups:
+            demands += group.demands
         if pods := self.oversized:
-            roomiest = max(template.free for template in self.pod_bounds.templates)
-            resource = name_scarcest_resource(pods.requests, roomiest)
-            demands.append(Demand(resource, pods.replicas, (0,) * len(self.pools)))
+            largest_node = max(template.free for template in self.pod_bounds.templates)
+            resource = name_scarcest_resource(pods.requests, largest_node)
+            demands.append(Demand(resource, pods.replicas, per_node=(0,) * len(self.pools)))
         return demands
 
-    def vcpus_needed_without_a_zone(self, *, peak: bool = True) -> Decimal:
+    def sum_vcpus_needed_in_outage(self, *, peak: bool = True) -> Decimal:
         """Return the requested vCPUs, without those of pods that cannot leave a failed AZ."""
-        return Decimal(self.pod_bounds.count_millicores_without_a_zone(peak=peak)) / 1000
+        return Decimal(self.pod_bounds.sum_millicores_in_outage(peak=peak)) / 1000
 
-    def vcpus_without_largest_zone(self) -> Decimal:
+    def sum_surviving_vcpus(self) -> Decimal:
         """Return the vCPUs available to pods at minimum size after the largest AZ fails."""
         by_zone: dict[str, Decimal] = {}
-        used = {name for names, _ in self._list_demands(peak=True) for name in names}
-        for pool in [pool for pool in self.pools if pool.name in used] or self.pools:
+        used_names: set[str] = set()
+        for group_demands in self._list_group_demands(peak=True):
+            used_names.update(group_demands.groups)
+        used_pools = [pool for pool in self.pools if pool.name in used_names]
+        for pool in used_pools or self.pools:
             for zone, count in count_per_zone(pool.minimum, pool.zones).items():
-                by_zone[zone] = by_zone.get(zone, _NOTHING) + count * pool.node.left.vcpus
-        return sum(by_zone.values(), _NOTHING) - max(by_zone.values())
+                by_zone[zone] = by_zone.get(zone, _ZERO) + count * pool.node.available.vcpus
+        return sum(by_zone.values(), _ZERO) - max(by_zone.values())
 
-    def _list_demands(
-        self, *, peak: bool, factor: Decimal | int = 1, lose_a_zone: bool = False
+    def _list_group_demands(
+        self, *, peak: bool, factor: Decimal | int = 1, zone_outage: bool = False
     ) -> Sequence[GroupDemands]:
-        found: Sequence[GroupDemands]
-        found = self.pod_bounds.list_demands(peak=peak, lose_a_zone=lose_a_zone)
+        """Return the demands on each set of node groups, for ``factor`` times the workload."""
+        demands: Sequence[GroupDemands]
+        demands = self.pod_bounds.list_demands(peak=peak, zone_outage=zone_outage)
         if factor != 1:
-            found = [_multiply_demands(each, factor) for each in found]
-        if self.bounds is None and self.workload.volumes:  # average pods have no volumes
-            found = [self._add_volumes(each) for each in found]
-        return found
+            demands = [_multiply_demands(group, factor) for group in demands]
+        if not self.has_pod_shapes and self.workload.volumes:  # average pods have no volumes
+            demands = [self._add_volumes(group) for group in demands]
+        return demands
 
     def _add_volumes(self, group: GroupDemands) -> GroupDemands:
-        per_node = (int(p.node.left.volumes) if p.name in group.groups else 0 for p in self.pools)
+        """Add a demand for attaching the workload's EBS volumes."""
+        per_node = (
+            int(pool.node.available.volumes) if pool.name in group.groups else 0
+            for pool in self.pools
+        )
         volumes = Demand("volumes", int(self.workload.volumes), tuple(per_node))
         return group._replace(demands=(*group.demands, volumes))
 
-    def _grow(
+    def _grow_groups(
         self,
         demands: Sequence[GroupDemands],
         sizes: Mapping[str, int],
         limits: Mapping[str, int] | None,
         *,
-        lose_a_zone: bool = False,
+        zone_outage: bool = False,
     ) -> SizingResult:
         """Grow each set of node groups for its demands, up to ``limits`` if there are any."""
         result = SizingResult(sizes, enough=True, limit="CPU", zone="")
-        for names, each in demands:
-            growing = self._choose_growing(names, limited=limits is not None, spread=lose_a_zone)
+        for group_demands in demands:
+            growing = self._choose_growing_groups(
+                group_demands.groups, has_limits=limits is not None, zone_outage=zone_outage
+            )
             groups = []
             for pool in self.pools:
                 size = result.sizes[pool.name]
-                most = None if limits is None else limits[pool.name]
-                groups.append(pool.group(size, most if pool.name in growing else size))
-            grown = size_groups_for_demands(each, tuple(groups), lose_a_zone)
+                max_size = None if limits is None else limits[pool.name]
+                if pool.name not in growing:
+                    max_size = size
+                groups.append(pool.to_scalable_group(size, max_size))
+            grown = size_groups_for_demands(group_demands.demands, tuple(groups), zone_outage)
+            # After a demand has failed, the result keeps reporting that first failure.
             result = grown if result.enough else result._replace(sizes=grown.sizes)
         return result
 
-    def _choose_growing(self, names: frozenset[str], *, limited: bool, spread: bool) -> set[str]:
-        """Return which of the named node groups are suitable to grow."""
+    def _choose_growing_groups(
+        self, names: frozenset[str], *, has_limits: bool, zone_outage: bool
+    ) -> set[str]:
+        """Return which of the named node groups are suitable to grow.
+
+        Groups with accelerators grow only if there are no others.
+        """
         if self.growing is not None:
             names &= self.growing
-        pools = [p for p in self.pools if p.name in names and not (spread and len(p.zones) < 2)]
+        pools = [pool for pool in self.pools if pool.name in names]
+        if zone_outage:
+            pools = [pool for pool in pools if len(pool.zones) > 1]
         pools = [pool for pool in pools if not pool.accelerated] or pools
-        if not limited:
+        if not has_limits:
             # Fixed-size and tainted node groups serve a special purpose.
-            pools = [p for p in pools if p.maximum > p.minimum and not p.tainted] or pools
+            scalable = [pool for pool in pools if pool.maximum > pool.minimum and not pool.tainted]
+            pools = scalable or pools
         return {pool.name for pool in pools}
 
 
 def _multiply_demands(group: GroupDemands, factor: Decimal | int) -> GroupDemands:
-    demands = (each._replace(amount=math.ceil(each.amount * factor)) for each in group.demands)
+    """Return the demands for ``factor`` times the load, rounded up."""
+    demands = (
+        demand._replace(amount=math.ceil(demand.amount * factor)) for demand in group.demands
+    )
     return group._replace(demands=tuple(demands))
 
 
-def capacity_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
+def build_capacity_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
     """Return the rule facts that compare allocatable capacity with the workload.
 
     Empty if an instance type or Karpenter's NodePools are unknown. A node count is ``None`` if no
     count is enough.
     """
-    room = compute_cluster_capacity(design, catalog)
-    if room is None or lacks_karpenter_node_pools(design):
+    capacity = compute_cluster_capacity(design, catalog)
+    if capacity is None or lacks_karpenter_node_pools(design):
         return {}
-    zones = max(2, len(worker_zones(design)))
-    scaled = design.autoscaling.engine != NodeAutoscaler.NONE
-    largest = {pool.name: pool.maximum if scaled else pool.desired for pool in room.pools}
-    peak = room.check_peak_fit(largest)
-    at_peak = required = _measure_zone_outage(room, design, peak=True)
+    zone_count = max(2, len(worker_zones(design)))
+    zone_outage_factor = Decimal(zone_count) / (zone_count - 1)
+    is_autoscaled = design.autoscaling.engine != NodeAutoscaler.NONE
+    reachable_sizes = {
+        pool.name: pool.maximum if is_autoscaled else pool.desired for pool in capacity.pools
+    }
+    peak_fit = capacity.check_peak_fit(reachable_sizes)
+    peak_increases = []
+    if not peak_fit.enough:
+        grown = capacity.grow_to_fit(reachable_sizes, peak=True)
+        peak_increases = _list_required_increases(grown, reachable_sizes)
+
+    peak_outage = _assess_zone_outage(capacity, design, peak=True)
+    # The design says which load the surviving nodes must run before new ones launch.
     level = get_level_for_running_nodes(design)
+    goal_outage = peak_outage
     if level is ZoneLossCapacity.NORMAL:
-        required = _measure_zone_outage(room, design, peak=False)
+        goal_outage = _assess_zone_outage(capacity, design, peak=False)
     elif level is ZoneLossCapacity.WAIT:
-        required = _ZoneOutage(1.0, at_peak.limit, [])
+        goal_outage = _ZoneOutage(share=1.0, limit=peak_outage.limit, increases=[])
     # A larger minimum adds no node to a NodePool without placeholder pods.
-    unused_minimums = {pool.name for pool in design.nodes.pools if follows_pods(pool, design)}
+    groups_ignoring_minimum = {
+        pool.name for pool in design.nodes.pools if follows_pods(pool, design)
+    }
     return {
-        "nodes_needed": room.nodes_needed(),
-        "nodes_needed_at_peak": room.nodes_needed(peak=True),
-        "nodes_needed_less_zone": room.nodes_needed(Decimal(zones) / (zones - 1), peak=True),
-        "peak_fits": peak.enough,
-        "peak_limit": peak.limit,
-        "sizes_for_the_peak": []
-        if peak.enough
-        else _list_required_increases(room.grow_to_fit(largest, peak=True), largest),
-        "peak_vcpus_on_machines": room.vcpus_needed_without_a_zone(),
-        "vcpus_min_without_largest_zone": room.vcpus_without_largest_zone(),
-        "peak_share_without_a_zone": at_peak.share,
-        "limit_without_a_zone": at_peak.limit,
-        "sizes_to_lose_a_zone": at_peak.increases,
+        "nodes_needed": capacity.count_needed_nodes(),
+        "nodes_needed_at_peak": capacity.count_needed_nodes(peak=True),
+        "nodes_needed_less_zone": capacity.count_needed_nodes(zone_outage_factor, peak=True),
+        "peak_fits": peak_fit.enough,
+        "peak_limit": peak_fit.limit,
+        "sizes_for_the_peak": peak_increases,
+        "peak_vcpus_on_machines": capacity.sum_vcpus_needed_in_outage(),
+        "vcpus_min_without_largest_zone": capacity.sum_surviving_vcpus(),
+        "peak_share_without_a_zone": peak_outage.share,
+        "limit_without_a_zone": peak_outage.limit,
+        "sizes_to_lose_a_zone": peak_outage.increases,
         "zone_loss_capacity": level.value,
-        "zone_loss_share": required.share,
-        "zone_loss_limit": required.limit,
+        "zone_loss_share": goal_outage.share,
+        "zone_loss_limit": goal_outage.limit,
         "zone_loss_sizes": [
-            increase for increase in required.increases if increase["pool"] not in unused_minimums
+            increase
+            for increase in goal_outage.increases
+            if increase["pool"] not in groups_ignoring_minimum
         ],
-        "peak_fits_without_a_zone": room.measure_zone_outage(largest)[0] >= 1,
+        "peak_fits_without_a_zone": capacity.measure_zone_outage(reachable_sizes).share >= 1,
     }
 
 
 class _ZoneOutage(NamedTuple):
-    """The share of a load that the worst AZ outage leaves, and the minimums that hold all of it."""
+    """The effect of the worst AZ outage on the capacity."""
 
     share: float
+    """The share of the load that the surviving nodes can run."""
     limit: str
+    """The limiting resource."""
     increases: list[dict[str, Any]]
+    """The larger minimum sizes with which they could run all of it."""
 
 
-def _measure_zone_outage(room: ClusterCapacity, design: Design, *, peak: bool) -> _ZoneOutage:
-    if room.bounds:  # WL-020 reports the pods that do not fit for other reasons
-        needed = room.vcpus_needed_without_a_zone(peak=peak)
-        share = min(1.0, float(room.vcpus_without_largest_zone() / needed)) if needed else 1.0
+def _assess_zone_outage(capacity: ClusterCapacity, design: Design, *, peak: bool) -> _ZoneOutage:
+    """Return how much load survives the worst AZ outage, and which minimums should grow."""
+    if capacity.has_pod_shapes:
+        # Compare only CPU. The rule WL-020 reports pod shapes that do not fit for other reasons.
+        needed_vcpus = capacity.sum_vcpus_needed_in_outage(peak=peak)
+        share = 1.0
+        if needed_vcpus:
+            share = min(1.0, float(capacity.sum_surviving_vcpus() / needed_vcpus))
         limit = "CPU"
     else:
-        scaled = design.autoscaling.engine != NodeAutoscaler.NONE
-        running = room.count_running_nodes(autoscaled=scaled)
-        share, limit = room.measure_zone_outage(running, peak=peak)
+        is_autoscaled = design.autoscaling.engine != NodeAutoscaler.NONE
+        running_sizes = capacity.count_running_nodes(autoscaled=is_autoscaled)
+        share, limit = capacity.measure_zone_outage(running_sizes, peak=peak)
         if share >= 1:
             return _ZoneOutage(share, limit, [])
-    smallest = {pool.name: pool.minimum for pool in room.pools}
-    increases = _list_required_increases(room.size_for_zone_outage(peak=peak), smallest)
+    minimums = {pool.name: pool.minimum for pool in capacity.pools}
+    increases = _list_required_increases(capacity.size_for_zone_outage(peak=peak), minimums)
     return _ZoneOutage(share, limit, increases)
 
 
-def _list_required_increases(fleet: SizingResult, now: Mapping[str, int]) -> list[dict[str, Any]]:
+def _list_required_increases(
+    result: SizingResult, current_sizes: Mapping[str, int]
+) -> list[dict[str, Any]]:
     """Return the node groups that must grow and their new sizes; empty if growth does not help."""
     return [
         {"pool": name, "size": size}
-        for name, size in fleet.sizes.items()
-        if fleet.enough and size > now[name]
+        for name, size in result.sizes.items()
+        if result.enough and size > current_sizes[name]
     ]
 
 
@@ -340,9 +412,9 @@ def _list_required_increases(fleet: SizingResult, now: Mapping[str, int]) -> lis
 def compute_cluster_capacity(design: Design, catalog: Catalog) -> ClusterCapacity | None:
     """Return the capacity of all EC2 nodes, or None if there are none or a type is unknown."""
     pools = [pool for pool in design.nodes.pools if pool.kind != PoolKind.FARGATE]
-    found = [_compute_pool_capacity(pool, design, catalog) for pool in pools]
-    known = tuple(pool for pool in found if pool is not None)
-    if not known or len(known) < len(pools):
+    capacities = [_compute_pool_capacity(pool, design, catalog) for pool in pools]
+    known_capacities = tuple(pool for pool in capacities if pool is not None)
+    if not known_capacities or len(known_capacities) < len(pools):
         return None
     pods = collect_ec2_pods(design, catalog, uses_fargate=runs_workload_on_fargate(design))
     templates = build_node_templates(design, catalog, pods) or ()
@@ -352,11 +424,11 @@ def compute_cluster_capacity(design: Design, catalog: Catalog) -> ClusterCapacit
     bounds = compute_shape_bounds(pods, templates)
     volumes = Decimal(design.workload.stateful_volumes)
     return ClusterCapacity(
-        tuple(map(_apply_template, known, templates)),
-        _sum_requests(pods.now, volumes),
-        _sum_requests(pods.peak, volumes),
-        bounds,
-        _find_oversized_pods(bounds, design),
+        pools=tuple(map(_set_daemonset_requests, known_capacities, templates)),
+        workload=_sum_requests(pods.now, volumes),
+        peak=_sum_requests(pods.peak, volumes),
+        pod_bounds=bounds,
+        oversized=_find_oversized_pods(bounds, design),
     )
 
 
@@ -368,10 +440,10 @@ def _find_oversized_pods(bounds: ShapeBounds, design: Design) -> PodSet | None:
     return None
 
 
-def _apply_template(pool: PoolCapacity, template: NodeTemplate) -> PoolCapacity:
+def _set_daemonset_requests(pool: PoolCapacity, template: NodeTemplate) -> PoolCapacity:
     """Return ``pool`` with the requests of the DaemonSets that really run on its nodes."""
     used = template.allocatable.minus(template.free)
-    daemonsets = _to_amounts(used.cpu, used.memory, used.pods, _NOTHING)
+    daemonsets = _to_amounts(used.cpu, used.memory, used.pods, _ZERO)
     return pool._replace(node=replace(pool.node, daemonsets=daemonsets))
 
 
@@ -385,22 +457,25 @@ def _sum_requests(pod_sets: Sequence[PodSet], volumes: Decimal) -> ResourceAmoun
 
 
 def _to_amounts(millicores: int, mib: int, pods: int, volumes: Decimal) -> ResourceAmounts:
+    """Convert the scheduler's millicores and MiB to vCPUs and GiB."""
     return ResourceAmounts(Decimal(millicores) / 1000, Decimal(mib) / 1024, Decimal(pods), volumes)
 
 
 def _compute_pool_capacity(pool: NodePool, design: Design, catalog: Catalog) -> PoolCapacity | None:
-    kinds = {
-        name: kind
-        for name in pool.instance_types
-        if (kind := catalog.instance_type(name)) is not None
-    }
-    pods = max_pods(pool, design, kinds)
-    if pods is None or len(kinds) < len(set(pool.instance_types)):
+    """Return the capacity of a node group, or None if an instance type is unknown."""
+    instance_types = find_instance_types(pool, catalog)
+    if instance_types is None:
         return None
-    nodes = [compute_node_capacity(pool, kind, pods, design, catalog) for kind in kinds.values()]
+    pod_limit = max_pods(pool, design, instance_types)
+    if pod_limit is None:
+        return None
+    nodes = [
+        compute_node_capacity(pool, instance_type, pod_limit, design, catalog)
+        for instance_type in instance_types.values()
+    ]
     # Use the smallest type, because EC2 can launch any of them.
-    smallest = min(nodes, key=lambda node: (node.left.vcpus, node.left.memory_gib))
-    accelerated = any(kind.accelerator_kind for kind in kinds.values())
+    smallest = min(nodes, key=lambda node: (node.available.vcpus, node.available.memory_gib))
+    accelerated = any(instance_type.accelerator_kind for instance_type in instance_types.values())
     return PoolCapacity(
         pool.name,
         smallest,
@@ -414,4 +489,4 @@ def _compute_pool_capacity(pool: NodePool, design: Design, catalog: Catalog) -> 
 
 
 def _sum_amounts(parts: Iterable[ResourceAmounts]) -> ResourceAmounts:
-    return sum(parts, _ZERO)
+    return sum(parts, _NO_RESOURCES)

@@ -1,4 +1,4 @@
-"""Derives the labels that the nodes of a node group have."""
+"""Predicts the labels of a node group's nodes, for matching node selectors and affinities."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _RUN_TIME_LABELS: Final = (
 
 
 def find_label_values(
-    key: str, pool: NodePool, kinds: Sequence[InstanceType], design: Design
+    key: str, pool: NodePool, instance_types: Sequence[InstanceType], design: Design
 ) -> LabelValues | None:
     """Return the values that a label can have on the nodes of ``pool``.
 
@@ -41,42 +41,53 @@ def find_label_values(
         return UNKNOWN
     if key.startswith(GPU_LABEL_PREFIXES):
         # A cluster file does not show whether GPU Feature Discovery runs.
-        return UNKNOWN if is_imported(design) and any(kind.gpu for kind in kinds) else None
+        may_have_label = is_imported(design) and any(instance.gpu for instance in instance_types)
+        return UNKNOWN if may_have_label else None
     if pool.kind == find_label_owner(key):
-        return _find_instance_label(key, kinds)
-    if found := _find_standard_label(key, pool, kinds, design):
-        return found
+        return _find_instance_label(key, instance_types)
+    if values := _find_standard_label(key, pool, instance_types, design):
+        return values
     is_custom = not key.rpartition("/")[0].endswith(WELL_KNOWN_DOMAINS)
-    where = f"nodes.pools[{pool.name}].labels"
-    return UNKNOWN if is_custom and is_assumed(design.origin.assumed, where) else None
+    labels_path = f"nodes.pools[{pool.name}].labels"
+    return UNKNOWN if is_custom and is_assumed(design.origin.assumed, labels_path) else None
 
 
-def _find_instance_label(key: str, kinds: Sequence[InstanceType]) -> LabelValues | None:
-    found = [values for kind in kinds if (values := find_type_label(key, kind)) is not None]
-    if UNKNOWN in found:
-        return UNKNOWN
-    return tuple(dict.fromkeys(value for (value,) in found)) or None
+def _find_instance_label(key: str, instance_types: Sequence[InstanceType]) -> LabelValues | None:
+    """Return the values of a label that Karpenter or Auto Mode sets from the instance type."""
+    values: list[str] = []
+    for instance in instance_types:
+        type_values = find_type_label(key, instance)
+        if type_values == UNKNOWN:
+            return UNKNOWN
+        if type_values is not None:
+            values += type_values
+    return tuple(dict.fromkeys(values)) or None
 
 
 def _find_standard_label(
-    key: str, pool: NodePool, kinds: Sequence[InstanceType], design: Design
+    key: str, pool: NodePool, instance_types: Sequence[InstanceType], design: Design
 ) -> LabelValues:
-    windows = pool.os == OperatingSystem.WINDOWS or pool.image_family == ImageFamily.WINDOWS
-    types = tuple(kind.name for kind in kinds)
+    """Return the values of a label that Kubernetes or the platform sets; empty for any other."""
+    is_windows = pool.os == OperatingSystem.WINDOWS or pool.image_family == ImageFamily.WINDOWS
+    type_names = tuple(instance.name for instance in instance_types)
+    architectures = [
+        "arm64" if instance.arch == "arm64" else "amd64" for instance in instance_types
+    ]
     labels = {
-        "kubernetes.io/os": ("windows" if windows else "linux",),
-        "kubernetes.io/arch": tuple({"arm64" if k.arch == "arm64" else "amd64": 0 for k in kinds}),
-        "node.kubernetes.io/instance-type": types,
-        "kubernetes.io/instance-type": types,
+        "kubernetes.io/os": ("windows" if is_windows else "linux",),
+        "kubernetes.io/arch": tuple(dict.fromkeys(architectures)),
+        "node.kubernetes.io/instance-type": type_names,
+        "kubernetes.io/instance-type": type_names,
         "topology.kubernetes.io/region": (design.placement.region,),
         "kubernetes.io/region": (design.placement.region,),
     }
     # Deprecated labels such as beta.kubernetes.io/os have the same values.
-    found = labels.get(key.removeprefix("failure-domain.").removeprefix("beta."))
-    return found or _find_provider_label(key, pool, design)
+    values = labels.get(key.removeprefix("failure-domain.").removeprefix("beta."))
+    return values or _find_provider_label(key, pool, design)
 
 
 def _find_provider_label(key: str, pool: NodePool, design: Design) -> LabelValues:
+    """Return the values of a label that EKS, Karpenter or kops sets; empty for any other."""
     match key:
         case "eks.amazonaws.com/nodegroup" if pool.kind == PoolKind.MANAGED_NODE_GROUP:
             return (pool.name,)
@@ -96,6 +107,9 @@ def _find_provider_label(key: str, pool: NodePool, design: Design) -> LabelValue
 
 
 def _list_capacity_types(pool: NodePool, on_demand: str, spot: str) -> LabelValues:
+    """Return which of the label values ``on_demand`` and ``spot`` the group's nodes can have."""
     if not pool.spot_percent:
         return (on_demand,)
-    return (spot,) if pool.spot_percent == 100 and not pool.on_demand_base else (on_demand, spot)
+    if pool.spot_percent == 100 and not pool.on_demand_base:
+        return (spot,)
+    return (on_demand, spot)

@@ -10,6 +10,7 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.queries.zone_goals import has_zone_outage_goal
+from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import NodeAutoscaler, ScenarioId, ZoneLossCapacity
 from advisor.plan.capacity.comparison import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.capacity.sizing import SizingResult
@@ -29,9 +30,9 @@ _NO_GROWTH_SCENARIOS: Final = frozenset({ScenarioId.NO_LAUNCHES, ScenarioId.IMAG
 class PoolSize(NamedTuple):
     """The minimum, desired and maximum size of one node group."""
 
-    least: int
+    minimum: int
     desired: int
-    most: int
+    maximum: int
 
 
 class RequiredSizes(NamedTuple):
@@ -45,24 +46,31 @@ class RequiredSizes(NamedTuple):
     zone: str
     """The AZ whose outage determines the sizes; empty if no AZ outage must be tolerated."""
 
-    def changes(self, design: Design) -> dict[str, Any]:
+    def list_increases(self, design: Design) -> dict[str, Any]:
         """Return the size fields that must increase in ``design``; empty if it is large enough."""
-        found: dict[str, Any] = {}
-        for position, pool in enumerate(design.nodes.pools):
-            size = self.sizes.get(pool.name)
-            if size is not None and self.enough:
-                wanted = {"min": size.least, "desired": size.desired, "max": size.most}
-                if follows_pods(pool, design):
-                    if needs_spare_nodes(pool, design):
-                        wanted["placeholder_pods"] = True
-                    else:
-                        wanted = {"max": size.most}
-                found |= {
-                    f"nodes.pools[{position}].{name}": value
-                    for name, value in wanted.items()
-                    if value > getattr(pool, name)
-                }
-        return found
+        if not self.enough:
+            return {}
+        increases = {}
+        for index, pool in enumerate(design.nodes.pools):
+            if pool.name not in self.sizes:
+                continue
+            for field, value in _convert_to_fields(self.sizes[pool.name], pool, design).items():
+                if value > getattr(pool, field):
+                    increases[f"nodes.pools[{index}].{field}"] = value
+        return increases
+
+
+def _convert_to_fields(size: PoolSize, pool: NodePool, design: Design) -> dict[str, int]:
+    """Return the field values that give a node group this size.
+
+    A NodePool launches nodes only for pods, so its minimum has no effect without placeholder pods.
+    """
+    fields = {"min": size.minimum, "desired": size.desired, "max": size.maximum}
+    if not follows_pods(pool, design):
+        return fields
+    if needs_spare_nodes(pool, design):
+        return fields | {"placeholder_pods": True}
+    return {"max": size.maximum}
 
 
 def compute_required_sizes(
@@ -70,54 +78,90 @@ def compute_required_sizes(
 ) -> RequiredSizes | None:
     """Return the smallest sizes that fit the workload, or None if an instance type is unknown.
 
-    The desired size must fit the requests, and the maximum must fit the peak. To survive an AZ
-    outage, the maximum must fit the peak without any one AZ, and the minimum the load that the
-    capacity level names. To survive without new nodes, the minimum must fit the peak. Without an
-    autoscaler, the desired size must fit the peak. If ``growing`` names node groups, all others
-    keep their sizes.
+    The desired size must fit the normal load or, without an autoscaler, the peak. The maximum must
+    fit the peak. The goals of the design can ask for more:
+
+    - To survive an AZ outage, the maximum must fit the peak without any one AZ. The minimum may
+      need spare nodes too.
+    - To survive while no node can launch, the minimum must fit the peak.
+
+    Args:
+        growing: The only node groups that may grow. By default, suitable ones are chosen.
     """
-    room = compute_cluster_capacity(design, catalog)
-    if room is None:
+    capacity = compute_cluster_capacity(design, catalog)
+    if capacity is None:
         return None
-    room = room._replace(growing=growing)
-    alone = design.autoscaling.engine == NodeAutoscaler.NONE
-    if growing is None and room.bounds is None:
-        # A NodePool launches the missing nodes before a node group beside it would have to grow.
-        elastic = frozenset(p.name for p in design.nodes.pools if launches_for_pods(p, design))
-        room = room._replace(growing=elastic or None)
-    least = {pool.name: pool.minimum for pool in room.pools}
-    fleets = []
-    reachable: Mapping[str, int] = least
+    if growing is None and not capacity.has_pod_shapes:
+        # The workload has only totals, so any group can run it. NodePools launch nodes first.
+        node_pools = [pool.name for pool in design.nodes.pools if launches_for_pods(pool, design)]
+        growing = frozenset(node_pools) or None
+    capacity = capacity._replace(growing=growing)
+
+    results = []
+    minimums: Mapping[str, int] = {pool.name: pool.minimum for pool in capacity.pools}
+    zone_outage_sizes = minimums
     if must_survive_zone_outage(design):
-        fleets.append(room.size_for_zone_outage())
-        reachable = fleets[-1].sizes
-        least = _size_running_nodes(room, reachable, design)
+        zone_outage = capacity.size_for_zone_outage()
+        results.append(zone_outage)
+        zone_outage_sizes = zone_outage.sizes
+        minimums = _compute_minimums_for_zone_outage(capacity, zone_outage_sizes, design)
     if must_survive_without_launches(design):
-        fleets.append(_size_for_launch_outage(room, least, design))
-        least = dict(fleets[-1].sizes)
-    usual = {pool.name: max(pool.desired, least[pool.name]) for pool in room.pools}
-    fleets.append(room.grow_to_fit(usual, peak=alone))
-    usual = dict(fleets[-1].sizes)
-    largest = {p.name: max(p.maximum, usual[p.name], reachable[p.name]) for p in room.pools}
-    fleets.append(room.grow_to_fit(largest, peak=True))
-    decides = next((fleet for fleet in fleets if not fleet.enough), fleets[0])
-    return RequiredSizes(
-        {name: PoolSize(least[name], usual[name], most) for name, most in fleets[-1].sizes.items()},
-        all(fleet.enough for fleet in fleets) and _holds_every_pod(room),
-        decides.limit,
-        decides.zone,
-    )
+        launch_outage = _size_for_launch_outage(capacity, minimums, design)
+        results.append(launch_outage)
+        minimums = launch_outage.sizes
+    desired = _compute_desired_sizes(capacity, minimums, design)
+    maximum = _compute_maximum_sizes(capacity, desired.sizes, zone_outage_sizes)
+    results += [desired, maximum]
+
+    sizes = {
+        name: PoolSize(minimums[name], desired.sizes[name], maximum.sizes[name])
+        for name in maximum.sizes
+    }
+    failures = [result for result in results if not result.enough]
+    limiting_result = failures[0] if failures else results[0]
+    enough = not failures and _has_node_for_every_pod(capacity)
+    return RequiredSizes(sizes, enough, limiting_result.limit, limiting_result.zone)
 
 
-def _size_running_nodes(
-    capacity: ClusterCapacity, at_peak: Mapping[str, int], design: Design
+def _compute_desired_sizes(
+    capacity: ClusterCapacity, minimums: Mapping[str, int], design: Design
+) -> SizingResult:
+    """Grow the desired sizes to fit the normal load or, without an autoscaler, the peak."""
+    start_sizes = {pool.name: max(pool.desired, minimums[pool.name]) for pool in capacity.pools}
+    lacks_autoscaler = design.autoscaling.engine == NodeAutoscaler.NONE
+    return capacity.grow_to_fit(start_sizes, peak=lacks_autoscaler)
+
+
+def _compute_maximum_sizes(
+    capacity: ClusterCapacity,
+    desired_sizes: Mapping[str, int],
+    zone_outage_sizes: Mapping[str, int],
+) -> SizingResult:
+    """Grow the maximum sizes to cover the desired sizes, an AZ outage and the peak."""
+    start_sizes = {
+        pool.name: max(pool.maximum, desired_sizes[pool.name], zone_outage_sizes[pool.name])
+        for pool in capacity.pools
+    }
+    return capacity.grow_to_fit(start_sizes, peak=True)
+
+
+def _compute_minimums_for_zone_outage(
+    capacity: ClusterCapacity, peak_sizes: Mapping[str, int], design: Design
 ) -> dict[str, int]:
-    """Return the minimum sizes for the capacity level, given the sizes that it needs at peak."""
+    """Return the minimum sizes, which include the spare nodes for an AZ outage.
+
+    The design says what the surviving nodes must run at once: the peak load (PEAK), the normal load
+    (NORMAL), or only what fits until new nodes launch (WAIT). ``peak_sizes`` fit the peak without
+    one AZ. A group without an autoscaler always needs that size.
+    """
     level = get_level_for_running_nodes(design)
     if level is ZoneLossCapacity.PEAK:
-        return dict(at_peak)
-    scaled = {pool.name for pool in design.nodes.pools if is_autoscaled(pool, design)}
-    sizes = {p.name: p.minimum if p.name in scaled else at_peak[p.name] for p in capacity.pools}
+        return dict(peak_sizes)
+    autoscaled_groups = {pool.name for pool in design.nodes.pools if is_autoscaled(pool, design)}
+    sizes = {
+        pool.name: pool.minimum if pool.name in autoscaled_groups else peak_sizes[pool.name]
+        for pool in capacity.pools
+    }
     if level is ZoneLossCapacity.WAIT:
         return sizes
     return dict(capacity.size_for_zone_outage(peak=False, start=sizes).sizes)
@@ -128,35 +172,39 @@ def _size_for_launch_outage(
 ) -> SizingResult:
     """Grow ``sizes`` until they fit the peak after one Spot type is reclaimed and not replaced."""
     pools = {pool.name: pool for pool in design.nodes.pools}
-    fitted = capacity.grow_to_fit(sizes, peak=True)
-    grown = fitted.sizes
+    peak_result = capacity.grow_to_fit(sizes, peak=True)
+    grown_sizes = peak_result.sizes
     for _ in range(_MAX_SPOT_ROUNDS):
-        left = {
-            name: n - count_reclaimed_nodes(pools[name], n, design) for name, n in grown.items()
+        surviving = {
+            name: size - count_reclaimed_nodes(pools[name], size, design)
+            for name, size in grown_sizes.items()
         }
-        needed = capacity.grow_to_fit(left, peak=True).sizes
-        if needed == left:
-            return fitted._replace(sizes=grown)
-        grown = {name: size + needed[name] - left[name] for name, size in grown.items()}
-    return fitted  # more nodes do not help if all of them can be reclaimed at once
+        needed = capacity.grow_to_fit(surviving, peak=True).sizes
+        if needed == surviving:
+            return peak_result._replace(sizes=grown_sizes)
+        grown_sizes = {
+            name: size + needed[name] - surviving[name] for name, size in grown_sizes.items()
+        }
+    return peak_result  # more nodes do not help if all of them can be reclaimed at once
 
 
 def compute_size_increases(design: Design, catalog: Catalog) -> dict[str, Any]:
     """Return the size increases that the workload needs; empty if it or the nodes are unknown."""
-    unknown = is_workload_assumed(design) or lacks_karpenter_node_pools(design)
-    found = None if unknown else compute_required_sizes(design, catalog)
-    return found.changes(design) if found else {}
+    if is_workload_assumed(design) or lacks_karpenter_node_pools(design):
+        return {}
+    required = compute_required_sizes(design, catalog)
+    return required.list_increases(design) if required else {}
 
 
 def must_survive_zone_outage(design: Design) -> bool:
-    """Return whether sizes must allow for an AZ outage, if only the maximum sizes."""
+    """Return whether surviving an AZ outage is a goal, and the nodes span several AZs."""
     return has_zone_outage_goal(design) and len(worker_zones(design)) > 1
 
 
 def must_keep_spare_nodes(design: Design) -> bool:
     """Return whether the nodes that always run must include spare ones for an AZ outage."""
-    waits = get_level_for_running_nodes(design) is ZoneLossCapacity.WAIT
-    return not waits and must_survive_zone_outage(design)
+    waits_for_new_nodes = get_level_for_running_nodes(design) is ZoneLossCapacity.WAIT
+    return not waits_for_new_nodes and must_survive_zone_outage(design)
 
 
 def must_survive_without_launches(design: Design) -> bool:
@@ -164,10 +212,12 @@ def must_survive_without_launches(design: Design) -> bool:
     return not _NO_GROWTH_SCENARIOS.isdisjoint(design.goals.required_scenarios)
 
 
-def must_hold_peak(design: Design) -> bool:
-    """Return whether the nodes that always run must hold the peak."""
-    at_peak = get_level_for_running_nodes(design) is ZoneLossCapacity.PEAK
-    return (at_peak and must_survive_zone_outage(design)) or must_survive_without_launches(design)
+def must_run_peak_capacity(design: Design) -> bool:
+    """Return whether the nodes that always run must be enough for the peak load."""
+    needs_peak_capacity = get_level_for_running_nodes(design) is ZoneLossCapacity.PEAK
+    return (
+        needs_peak_capacity and must_survive_zone_outage(design)
+    ) or must_survive_without_launches(design)
 
 
 def add_placeholder_pods(design: Design) -> Design:
@@ -182,28 +232,28 @@ def add_placeholder_pods(design: Design) -> Design:
 
 
 def is_workload_assumed(design: Design) -> bool:
-    """Return whether the workload size is an import placeholder.
+    """Return whether the workload size is assumed, because the imported files omit it.
 
     If so, the cluster cannot be called undersized, and only instances at least as large as the
     current ones are safe replacements.
     """
-    asked = ("pods", "cpu_requests_vcpus", "memory_requests_gib")
-    return any(is_assumed(design.origin.assumed, f"workload.{each}") for each in asked)
+    size_fields = ("pods", "cpu_requests_vcpus", "memory_requests_gib")
+    return any(is_assumed(design.origin.assumed, f"workload.{field}") for field in size_fields)
 
 
-def _holds_every_pod(room: ClusterCapacity) -> bool:
-    """Return whether each pod shape or, without shapes, an average pod fits on some node."""
-    if room.bounds:
-        return not room.bounds.unplaceable
-    return room.oversized is None
+def _has_node_for_every_pod(capacity: ClusterCapacity) -> bool:
+    """Return whether every pod is small enough for some node that it may run on."""
+    if capacity.has_pod_shapes:
+        return not capacity.pod_bounds.unplaceable
+    return capacity.oversized is None
 
 
 def resize_pool(
-    design: Design, pool: str, types: tuple[str, ...], least: int, desired: int, most: int
+    design: Design, name: str, types: tuple[str, ...], minimum: int, desired: int, maximum: int
 ) -> Design:
     """Return ``design`` with new instance types and sizes for one node group."""
-    sizes = {"instance_types": types, "min": least, "desired": desired, "max": most}
+    fields = {"instance_types": types, "min": minimum, "desired": desired, "max": maximum}
     pools = tuple(
-        each.model_copy(update=sizes) if each.name == pool else each for each in design.nodes.pools
+        pool.model_copy(update=fields) if pool.name == name else pool for pool in design.nodes.pools
     )
     return design.model_copy(update={"nodes": design.nodes.model_copy(update={"pools": pools})})

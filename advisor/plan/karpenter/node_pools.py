@@ -62,7 +62,7 @@ def count_launched_nodes(design: Design, catalog: Catalog) -> dict[str, int]:
         return {}
     node_pools = list_node_pools(design)
     if capacity.bounds is None:
-        general = {pool.name for pool in capacity.open_pools if not pool.accelerated}
+        general = {pool.name for pool in capacity.general_pools if not pool.accelerated}
         node_pools = [pool for pool in node_pools if pool.name in general]
     sizes = {pool.name: pool.desired for pool in design.nodes.pools}
     sizes |= {pool.name: 0 if follows_pods(pool, design) else pool.min for pool in node_pools}
@@ -108,7 +108,7 @@ def _count_nodes_for_zone_spread(pool: NodePool, design: Design, capacity: Clust
     node_pools = {each.name for each in list_node_pools(design)}
     covered = {
         zone
-        for other in capacity.open_pools
+        for other in capacity.general_pools
         if other.name not in node_pools
         for zone in other.zones[: other.desired]
     }

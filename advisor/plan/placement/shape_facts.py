@@ -40,7 +40,7 @@ def build_placement_facts(design: Design, catalog: Catalog) -> dict[str, Any]:
         if not pods.shape.name.startswith(ADDON_PREFIX)
         and not fits_larger_instance(pods, bounds.templates, design, catalog)
     ]
-    sizes = {pool.name: pool.most for pool in room.pools}
+    sizes = {pool.name: pool.size_limit for pool in room.pools}
     return {
         "unplaceable_workloads": unplaceable[:_MAX_LISTED],
         "overconstrained_workloads": list(_iter_overconstrained(bounds, sizes))[:_MAX_LISTED],

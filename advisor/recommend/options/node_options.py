@@ -11,8 +11,8 @@ from advisor.decisions.registry import find_node_group
 from advisor.model.design import Design
 from advisor.plan.capacity.required_sizes import (
     is_workload_assumed,
-    must_hold_peak,
     must_keep_spare_nodes,
+    must_run_peak_capacity,
 )
 from advisor.plan.nodes.node_groups import follows_pods
 from advisor.sizing.counts import resize_node_groups
@@ -71,7 +71,7 @@ def explain_node_count(decision: Decision, design: Design, pool: str, catalog: C
     if decision.id == "pool-max":
         return f"The group can scale out to {peak}."
     usual = f"the usual requests of {workload.cpu_requests_vcpus:,g} vCPUs"
-    load = peak if must_hold_peak(design) else usual
+    load = peak if must_run_peak_capacity(design) else usual
     if must_keep_spare_nodes(design):
         return f"The cluster serves {load} with one AZ down, without launching nodes."
     if group.min < group.desired:

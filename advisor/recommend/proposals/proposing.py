@@ -503,7 +503,7 @@ def _explain_rejection(derivation: Derivation) -> str:
 
 def _find_max_pod(proposals: Sequence[Proposal], catalog: Catalog) -> PodRequests | None:
     largest = [
-        max((pool.node.left for pool in capacity.pools), key=lambda node: node.memory_gib)
+        max((pool.node.available for pool in capacity.pools), key=lambda node: node.memory_gib)
         for each in proposals
         if (capacity := compute_cluster_capacity(each.design, catalog))
     ]

@@ -209,8 +209,8 @@ def _describe_capacity(bill: Bill, outlook: CostOutlook) -> Iterator[str]:
     room = outlook.capacity
     if room is None or not room.nodes:
         return
-    left = room.left
-    asked = ", ".join(_describe_requested_share(name, room) for name, _ in left.each())
+    left = room.available
+    asked = ", ".join(_describe_requested_share(name, room) for name, _ in left.list_amounts())
     yield (
         f"Capacity: {format_count(room.nodes, 'node provides', 'nodes provide')} "
         f"{_format_rounded(left.vcpus)} "
@@ -237,7 +237,7 @@ def _describe_requested_share(name: str, room: ClusterCapacity) -> str:
 
 
 def _describe_nodes_needed(room: ClusterCapacity) -> str:
-    needed, peak = room.nodes_needed(), room.nodes_needed(peak=True)
+    needed, peak = room.count_needed_nodes(), room.count_needed_nodes(peak=True)
     if needed is None or peak is None:
         return "The workload does not fit on this instance type at any node count."
     said = f"It needs {format_count(needed, 'node')} at normal load and {peak} at peak."
@@ -406,24 +406,24 @@ def _capacity_data(room: ClusterCapacity | None) -> dict[str, Any] | None:
         return None
     return {
         "nodes": room.nodes,
-        "nodes_needed": room.nodes_needed(),
-        "nodes_needed_at_peak": room.nodes_needed(peak=True),
+        "nodes_needed": room.count_needed_nodes(),
+        "nodes_needed_at_peak": room.count_needed_nodes(peak=True),
         "nodes_at_most": room.nodes_at_most,
-        "left": _serialize_resource_amounts(room.left),
+        "left": _serialize_resource_amounts(room.available),
         "workload": _serialize_resource_amounts(room.workload),
         "scarcest": room.limiting_resource[0],
         "pools": [
             {
                 "name": pool.name,
                 "nodes": pool.desired,
-                "node": _serialize_resource_amounts(pool.node.whole),
+                "node": _serialize_resource_amounts(pool.node.total),
                 "vm_overhead_memory_gib": _format_rounded(
                     pool.node.vm_overhead_memory_gib, "0.001"
                 ),
                 "reserved": _serialize_resource_amounts(pool.node.reserved),
                 "eviction_memory_gib": _format_rounded(pool.node.eviction_memory_gib, "0.001"),
                 "daemonsets": _serialize_resource_amounts(pool.node.daemonsets),
-                "left": _serialize_resource_amounts(pool.node.left),
+                "left": _serialize_resource_amounts(pool.node.available),
             }
             for pool in room.pools
         ],

@@ -8,7 +8,7 @@ from advisor.decisions.needs.stated_pods import STATED_POD_FIELDS
 from advisor.model import paths
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import Architecture, InstanceStore
-from advisor.plan.capacity.instance_ranges import list_unlisted_types
+from advisor.plan.capacity.instance_ranges import list_launchable_types
 from advisor.plan.capacity.node_templates import build_node_template
 from advisor.plan.nodes.type_labels import follows_from_type
 from advisor.sizing.hardware_types import _list_drawbacks, has_hardware
@@ -131,7 +131,7 @@ def test_the_types_that_a_range_may_launch(use):
         general | {"name": "b", "instance_store": use},
     ]
     design = paths.replace(load("spot-saver"), {"nodes.pools": pools})
-    names = set(list_unlisted_types(design.nodes.pools[0], design, CATALOG))
+    names = set(list_launchable_types(design.nodes.pools[0], design, CATALOG))
     assert {"m7a.large", "m7i.48xlarge"} <= names
     assert not {"m7a.medium", "m7i-flex.large", "m6a.large", "c7a.large"} & names
     assert ("m8id.large" in names) is (use == "unused")

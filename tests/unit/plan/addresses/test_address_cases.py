@@ -227,8 +227,11 @@ def test_allocatable_resources(changes, limit, millicores, reserved_mib):
     mib = instance.memory_gib * 1024 * Decimal("0.965") - 128 - reserved_mib - 100
     assert (node.allocatable.vcpus * 1000, node.allocatable.memory_gib * 1024) == (millicores, mib)
     # Each of the four DaemonSets is assumed to request 50m and 64 MiB.
-    assert (node.left.vcpus * 1000, node.left.memory_gib * 1024) == (millicores - 200, mib - 256)
-    assert node.left.pods == limit - 4
+    assert (node.available.vcpus * 1000, node.available.memory_gib * 1024) == (
+        millicores - 200,
+        mib - 256,
+    )
+    assert node.available.pods == limit - 4
 
 
 def test_allocatable_storage_lacks_the_eviction_threshold_and_one_gib():

@@ -13,7 +13,7 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.model import paths
 from advisor.model.design import Design
-from advisor.plan.capacity.allocatable import node_capacity
+from advisor.plan.capacity.allocatable import compute_instance_capacity
 from advisor.plan.capacity.comparison import ClusterCapacity, compute_cluster_capacity
 from advisor.plan.capacity.sizing import ResourceAmounts
 from tests.unit.random_designs import designs
@@ -21,7 +21,7 @@ from tests.unit.random_designs import designs
 
 def node(name: str, pods: int, daemonsets: int = 0, *, eks: bool = True) -> Any:
     kind = bundled().require_instance_type(name)
-    return node_capacity(kind, pods, daemonsets, bundled(), eks=eks)
+    return compute_instance_capacity(kind, pods, daemonsets, bundled(), eks=eks)
 
 
 def capacity_of(preset: str, **changes: object) -> ClusterCapacity:
@@ -51,7 +51,7 @@ def test_eks_reserves_by_cores_and_by_pods(name: str, pods: int, millicores: str
 
 def test_allocatable_capacity_of_an_eks_node_matches_a_manual_calculation() -> None:
     # 8 GiB are 8192 MiB; less 255 + 11 x 29 = 574, 100 for eviction, 6 DaemonSets of 64 each.
-    left = node("m6i.large", 29, daemonsets=6).left
+    left = node("m6i.large", 29, daemonsets=6).available
     assert left.memory_gib * 1024 == 8192 - (Decimal("286.72") + 128) - 574 - 100 - 6 * 64
     assert left.vcpus * 1000 == 2000 - 70 - 6 * 50
     assert left.pods == 29 - 6
@@ -63,14 +63,14 @@ def test_kops_reserves_nothing_so_what_the_system_uses_is_assumed() -> None:
 
 
 def test_a_node_smaller_than_what_it_must_run_has_nothing_left() -> None:
-    left = node("t3.nano", 4, daemonsets=40).left
+    left = node("t3.nano", 4, daemonsets=40).available
     assert (left.memory_gib, left.pods) == (0, 0)
 
 
 def test_nodes_a_workload_needs() -> None:
     found = capacity_of("ha-kops")  # 20 vCPUs and the add-ons, over nodes that leave 7.6 each
-    assert found.nodes_needed() == 3
-    assert found.nodes_needed(Decimal("1.5")) == 5
+    assert found.count_needed_nodes() == 3
+    assert found.count_needed_nodes(Decimal("1.5")) == 5
     assert found.limiting_resource[0] == "CPU"
 
 
@@ -80,12 +80,12 @@ def test_memory_or_pods_may_decide_instead() -> None:
     )
     found = capacity_of("eks-standard", workload__pods=300)
     assert found.limiting_resource[0] == "pods"
-    assert found.nodes_needed() == 7  # 52 pods a node, and the add-ons need more than 12
+    assert found.count_needed_nodes() == 7  # 52 pods a node, and the add-ons need more than 12
 
 
 def test_what_no_node_can_hold_has_no_number() -> None:
     found = capacity_of("ha-kops", workload__daemonsets=200)
-    assert found.nodes_needed() is None
+    assert found.count_needed_nodes() is None
     assert found.shares["pods"] == Decimal("Infinity")
 
 
@@ -116,13 +116,15 @@ def test_nodes_needed_hold_the_workload_and_more_work_never_needs_fewer(
     found = compute_cluster_capacity(design, bundled())
     if found is None:
         return
-    once, more = found.nodes_needed(), found.nodes_needed(factor)
+    once, more = found.count_needed_nodes(), found.count_needed_nodes(factor)
     if once is not None and more is not None:
         assert once <= more
     if found.limiting_resource[1] <= 1:
         assert once is not None
         assert once <= found.nodes
     for pool in found.pools:
-        left = pool.node.left
-        for (_, part), (_, whole) in zip(left.each(), pool.node.whole.each(), strict=True):
+        left = pool.node.available
+        for (_, part), (_, whole) in zip(
+            left.list_amounts(), pool.node.total.list_amounts(), strict=True
+        ):
             assert 0 <= part <= whole

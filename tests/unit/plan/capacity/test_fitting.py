@@ -29,13 +29,13 @@ def test_presets_of_today_carry_their_load(preset: str) -> None:
     found = compute_required_sizes(design, bundled())
     assert found is not None
     assert found.enough
-    assert found.changes(design) == {}
+    assert found.list_increases(design) == {}
 
 
 def test_twice_the_load_takes_twice_the_machines_and_says_why() -> None:
     design = paths.replace(presets.load("eks-standard"), {"workload.cpu_requests_vcpus": 40})
     found = fits("eks-standard", cpu_requests_vcpus=40)
-    assert found.changes(design) == {"nodes.pools[0].min": 12, "nodes.pools[0].desired": 12}
+    assert found.list_increases(design) == {"nodes.pools[0].min": 12, "nodes.pools[0].desired": 12}
     assert (found.limit, bool(found.zone)) == ("CPU", True)
     assert fits("eks-standard", memory_requests_gib=400).limit == "memory"
     assert fits("eks-standard", pods=2_000).limit == "pods"
@@ -51,12 +51,12 @@ def test_a_design_of_these_sizes_carries_the_peak(design: Design) -> None:
     found = compute_required_sizes(design, bundled())
     if found is None or not found.enough:
         return
-    changed = paths.replace(design, found.changes(design))
+    changed = paths.replace(design, found.list_increases(design))
     again, room = (
         compute_required_sizes(changed, bundled()),
         compute_cluster_capacity(changed, bundled()),
     )
     assert again is not None
     assert room is not None
-    assert again.changes(changed) == {}
-    assert room.check_peak_fit({pool.name: pool.most for pool in room.pools}).enough
+    assert again.list_increases(changed) == {}
+    assert room.check_peak_fit({pool.name: pool.size_limit for pool in room.pools}).enough

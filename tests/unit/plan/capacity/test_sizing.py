@@ -26,16 +26,16 @@ class Group(NamedTuple):
 
 
 def size_groups_for_workload(
-    load: ResourceAmounts, groups: list[Group], *, lose_a_zone: bool = False
+    load: ResourceAmounts, groups: list[Group], *, zone_outage: bool = False
 ) -> SizingResult:
-    provided = [dict(group.carries.each()) for group in groups]
+    provided = [dict(group.carries.list_amounts()) for group in groups]
     demands = tuple(
         Demand(name, int(amount * 1000), tuple(int(node[name] * 1000) for node in provided))
-        for name, amount in load.each()
+        for name, amount in load.list_amounts()
         if amount
     )
     scalable = tuple(ScalableGroup(g.name, g.size, g.most, g.zones) for g in groups)
-    return size_groups_for_demands(demands, scalable, lose_a_zone)
+    return size_groups_for_demands(demands, scalable, zone_outage)
 
 
 ZONES = ("a", "b", "c")
@@ -88,19 +88,19 @@ def test_what_may_not_grow_enough_says_so() -> None:
 
 def test_a_lost_zone_takes_its_machines() -> None:
     group = Group("workers", amounts(8), 0, zones=ZONES)
-    assert size_groups_for_workload(amounts(32), [group]).machines == 4
-    assert size_groups_for_workload(amounts(32), [group], lose_a_zone=True).machines == 6
+    assert size_groups_for_workload(amounts(32), [group]).node_count == 4
+    assert size_groups_for_workload(amounts(32), [group], zone_outage=True).node_count == 6
 
 
 @given(_amounts, _groups, st.booleans())
 def test_it_is_enough_and_one_machine_less_of_everything_is_not(
-    load: ResourceAmounts, groups: list[Group], lose_a_zone: bool
+    load: ResourceAmounts, groups: list[Group], zone_outage: bool
 ) -> None:
-    fleet = size_groups_for_workload(load, groups, lose_a_zone=lose_a_zone)
+    fleet = size_groups_for_workload(load, groups, zone_outage=zone_outage)
 
     def carried(sizes: dict[str, int]) -> bool:
         fixed = [Group(g.name, g.carries, sizes[g.name], sizes[g.name], g.zones) for g in groups]
-        return size_groups_for_workload(load, fixed, lose_a_zone=lose_a_zone).enough
+        return size_groups_for_workload(load, fixed, zone_outage=zone_outage).enough
 
     assert carried(dict(fleet.sizes)) == fleet.enough
     for group in groups:

@@ -71,7 +71,7 @@ def test_bound_counts_whole_pods_after_a_zone_outage() -> None:
     design = build(shape("jvm", 10, 2000), instance_types=["m6a.xlarge"], min=2, desired=2, max=2)
     sizes = compute_required_sizes(design, bundled())
     assert sizes is not None
-    assert sizes.sizes["workers"].least == 15
+    assert sizes.sizes["workers"].minimum == 15
 
 
 def test_each_group_grows_for_the_pods_that_only_it_can_hold() -> None:
@@ -81,7 +81,7 @@ def test_each_group_grows_for_the_pods_that_only_it_can_hold() -> None:
     design = paths.replace(design, {"nodes.pools": [workers.model_dump(mode="json"), GPU_GROUP]})
     sizes = compute_required_sizes(design, bundled())
     assert sizes is not None
-    assert (sizes.sizes["workers"].least, sizes.sizes["gpu"].least) == (workers.min, 6)
+    assert (sizes.sizes["workers"].minimum, sizes.sizes["gpu"].minimum) == (workers.min, 6)
     grown = grow_until_scheduled(design, bundled())
     assert grown is not None
     assert [pool.min for pool in grown.nodes.pools] == [workers.min, 6]

@@ -39,7 +39,7 @@ def test_every_proposal_carries_its_load_and_cannot_be_made_cheaper(pods: int) -
             evaluation = each.evaluation
             fit = compute_required_sizes(evaluation.design, by().catalog)
             assert fit is not None
-            assert (fit.enough, fit.changes(evaluation.design)) == (True, {})
+            assert (fit.enough, fit.list_increases(evaluation.design)) == (True, {})
             assert not evaluation.findings.count(Severity.ERROR)
             assert budget is None or evaluation.bill.total <= budget
             # `explore` may offer nodes that `propose` avoids, such as those with less memory.
