@@ -310,11 +310,6 @@ class Session:
             self._set_context(replace(self._context, fixed=fixed))
         return changed
 
-    def hand_back(self, decision: Decision, pool: str | None = None) -> bool:
-        """Commit ``prepare_hand_back``, and return whether the design changed."""
-        edit = self.prepare_hand_back(decision, pool)
-        return self.commit(edit, decision.title, EditedQuestion(decision.id, pool))
-
     def prepare_answer(self, decision: Decision, value: Value, pool: str | None = None) -> Edit:
         """Return the edit for an answer. Like each ``prepare_`` method, raises ``AdvisorError``."""
         return _evaluate(self.recommender.edit(self._design, [Answer(decision, value, pool)]))
@@ -379,7 +374,7 @@ class Session:
     def is_answered(self, decision: Decision, pool: str | None = None) -> bool:
         """Return whether the design has an answer to the question that was given in this run."""
         answer = self._context.answers.get((decision.id, pool))
-        return answer is not None and answer.holds_in(self._design)
+        return answer is not None and answer.is_set_in(self._design)
 
     def move_into_vpc(self, answers: Changes) -> bool:
         """Give all answers of an existing VPC as one undoable edit. Raises ``AdvisorError``."""

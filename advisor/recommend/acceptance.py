@@ -110,7 +110,7 @@ def derive_recommended(
     if not has_derived_architecture(design):
         design = _size_etcd_for_answer(_meet_needs(design, run, context), run, context)
         given = _read_given_of_stored(design, run, keep_answers=keep_answers)
-        return fit_budget(given, context, is_new=False)
+        return fit_budget(given, context, from_scratch=False)
     release: list[str | Holder] = []
     if not keep_answers:
         design = hold_stored_nodes(design, context)
@@ -119,7 +119,7 @@ def derive_recommended(
         if follows_from_answers(design):
             release.append(Holder.BUDGET)
     run = replace(run, keeps_answers=True)
-    return edit(design, (), context, release=release, run=run).require_derivation()
+    return edit(design, (), context, release=release, answer_context=run).require_derivation()
 
 
 def _size_etcd_for_answer(design: Design, run: AnswerContext, context: DerivationContext) -> Design:

@@ -89,7 +89,7 @@ class Concession(NamedTuple):
                 not design.control_plane.managed and design.control_plane.root.size_gib == size_gib
             )
         for question, value in self.adjustment.answers.items():
-            if not Answer(get_question(question), value).holds_in(design):
+            if not Answer(get_question(question), value).is_set_in(design):
                 return False
         return all(paths.get(design, p) == value for p, value in self.adjustment.settings.items())
 

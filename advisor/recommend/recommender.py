@@ -126,7 +126,7 @@ class Recommender:
         start = (
             self._hold_stored_nodes(design) if may_change_nodes(design, answers, run) else design
         )
-        result = edit(start, answers, self.derivation_context, release=release, run=run)
+        result = edit(start, answers, self.derivation_context, release=release, answer_context=run)
         return replace(result, before=design)
 
     def _hold_stored_nodes(self, design: Design) -> Design:
@@ -149,7 +149,7 @@ class Recommender:
         after = derive_without_answer(taken.design, decision, pool, context)
         if advice and not overrules_advice(design, decision, advice):
             answer = Answer(decision, advice.value, pool)
-            if not answer.holds_in(after):  # no derivation would keep it
+            if not answer.is_set_in(after):  # no derivation would keep it
                 return self.edit(design, [answer])
         return Edit(design, after, context, run=forget_answer(self._context, after, decision, pool))
 
@@ -243,7 +243,7 @@ class Recommender:
         decision, _, pool = answer
         option = self._find_option(design, answer)
         path = decision.path.replace("[]", f"[{pool}]")
-        if answer.holds_in(design):
+        if answer.is_set_in(design):
             return OptionRow(option, path, True, baseline, baseline, design, decision=decision)
         try:
             edited = self.edit(design, [answer])
@@ -328,7 +328,7 @@ class Recommender:
         """Return what the derivation chooses for a question, if it were not answered."""
         run = self._context
         if not has_derived_architecture(design):  # its record does not hold this run's answers
-            held = {key: a.value for key, a in run.answers.items() if a.holds_in(design)}
+            held = {key: a.value for key, a in run.answers.items() if a.is_set_in(design)}
             run = replace(run, fixed={**held, **run.fixed})
             if design.goals.monthly_budget_usd is None:  # the choices are for its present nodes
                 run = replace(run, sized_groups=frozenset(p.name for p in design.nodes.pools))
@@ -445,7 +445,7 @@ class Recommender:
         self.evaluate_baseline(design)
         if decision.id in STAGED_QUESTIONS:  # comparing the options is only needed for a departure
             choice = self._find_choice(design, decision)
-            if choice is None or Answer(decision, choice.value).holds_in(design):
+            if choice is None or Answer(decision, choice.value).is_set_in(design):
                 return None
         advice = self.advise(design, decision, pool)
         recommendation, row, current = (

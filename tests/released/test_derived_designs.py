@@ -16,7 +16,7 @@ from advisor.model.derived_fields import HELD_ADDON_REQUESTS
 from advisor.model.documents.document import read_design
 from advisor.recommend.answers.applying import get_question
 from advisor.session import Session
-from tests.unit.recommend.sessions import get_context
+from tests.unit.recommend.sessions import get_context, hand_back
 
 FOLDER = Path(__file__).parent / "derived"
 NAMES = sorted(path.stem for path in FOLDER.glob("*.yaml"))
@@ -99,7 +99,7 @@ def test_a_budget_that_the_stored_nodes_cannot_meet_takes_other_ones():
 def test_the_new_choice_is_recommended_and_can_be_taken_at_its_question():
     wizard, question = open_stored("karpenter"), get_question("autoscaler")
     assert wizard.advise(question).recommendation.value == "cluster-autoscaler"
-    wizard.hand_back(question)
+    hand_back(wizard, question)
     assert wizard.design.autoscaling.engine == "cluster-autoscaler"
     assert wizard.design.origin.held == ()
     types = open_stored("small-nodes").advise(get_question("pool-types"), "workers")
@@ -185,7 +185,7 @@ def test_a_stored_design_keeps_the_resources_that_a_new_one_would_not_get(name):
 def test_an_answer_still_removes_the_stored_flow_logs():
     wizard = open_stored("existing-vpc")
     assert wizard.design.network.flow_logs
-    wizard.hand_back(get_question("flow-logs"))
+    hand_back(wizard, get_question("flow-logs"))
     assert not wizard.design.network.flow_logs
     assert wizard.design.addons.cert_manager
 

@@ -17,7 +17,7 @@ from advisor.catalog import Catalog, bundled
 from advisor.evaluate import Evaluation, evaluate
 from advisor.inputs import InputKind, LoadedDesign, open_design
 from advisor.model.design import Design
-from advisor.recommend.derivation.deriver import Deriver
+from advisor.recommend.derivation.draft_search import DraftSearch
 from advisor.rules import (
     Finding,
     Findings,
@@ -39,7 +39,7 @@ from tests.support.snapshots import TextSnapshot
 @pytest.fixture(autouse=True)
 def derivations(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[threading.Thread]]:
     """The thread of each derivation. A test fails if the wizard derives in the interface thread."""
-    threads, callers, build_ideal = [], set(), Deriver.build_ideal
+    threads, callers, find_best_draft = [], set(), DraftSearch.find_best_draft
 
     def record(*arguments, **options):
         threads.append(threading.current_thread())
@@ -47,9 +47,9 @@ def derivations(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[threading.Thre
             for frame, line in traceback.walk_stack(None):
                 if (module := frame.f_globals.get("__name__", "")).startswith("advisor.tui"):
                     callers.add(f"{module}:{line}")
-        return build_ideal(*arguments, **options)
+        return find_best_draft(*arguments, **options)
 
-    monkeypatch.setattr(Deriver, "build_ideal", record)
+    monkeypatch.setattr(DraftSearch, "find_best_draft", record)
     yield threads
     assert not callers, "The interface thread derived a design."
 

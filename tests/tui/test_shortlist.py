@@ -294,8 +294,8 @@ def test_the_same_nodes_for_fewer_pods_are_explained_on_both_rows(changes, is_ex
 
 
 def test_a_type_that_the_catalog_lacks_is_not_called_larger(monkeypatch):
-    steady = nodes._SteadyType("m6a.large", lacks_addresses=True, usual_type="")
-    monkeypatch.setattr(nodes, "_plan_steady_type", lambda *_: steady)
+    steady = nodes._PreferredType("m6a.large", lacks_addresses=True, runner_up_type="")
+    monkeypatch.setattr(nodes, "_find_preferred_type", lambda *_: steady)
     found = [
         nodes.find_type_without_addresses(
             paths.replace(presets.load("eks-standard"), {"nodes.pools[0].instance_types": [name]}),

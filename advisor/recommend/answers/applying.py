@@ -155,7 +155,7 @@ class Answer(NamedTuple):
     value: Value
     pool: str | None = None
 
-    def holds_in(self, design: Design) -> bool:
+    def is_set_in(self, design: Design) -> bool:
         """Return whether ``design`` has this answer."""
         try:
             return are_values_equal(
@@ -181,7 +181,7 @@ class AnswerApplier(NamedTuple):
         decision, value, pool = answer
         if not resize:
             return self._hold_fixed_answers(self._set_fields(design, answer), answer)
-        if answer.holds_in(design):
+        if answer.is_set_in(design):
             is_implied = (
                 decision.path == CAPACITY_FIELD and not design.goals.capacity_after_zone_loss
             )
@@ -253,7 +253,7 @@ class AnswerApplier(NamedTuple):
         if not is_cloudformation or design.control_plane.managed:
             return False
         return self.context.chooses_tool_last or any(
-            other.holds_in(design) and requires_self_managed(other.decision, other.value, design)
+            other.is_set_in(design) and requires_self_managed(other.decision, other.value, design)
             for other in (*self._list_fixed_answers(), *self.context.answers.values())
         )
 
@@ -269,7 +269,7 @@ class AnswerApplier(NamedTuple):
             return after
         result = apply_changes(after, build_cloudformation_patch(after))
         is_possible = is_option_possible(answer.decision, answer.value, result)
-        return result if is_possible and answer.holds_in(result) else after
+        return result if is_possible and answer.is_set_in(result) else after
 
     def _adjust_node_counts(self, before: Design, after: Design, decision: Decision) -> Design:
         if decision.step is Step.WHAT_FOR and not self.context.follows_workload:
@@ -293,7 +293,7 @@ class AnswerApplier(NamedTuple):
         # An edit made since may not suit the earlier answer, such as kubeadm on EKS.
         for on_edit in (None, plain):
             restored = same.apply(design, on_edit)
-            if restored is not None and answer.holds_in(restored):
+            if restored is not None and answer.is_set_in(restored):
                 restored = self._refit(design, restored, answer, same)
                 if not self._adds_errors(restored, plain, same.before):
                     return restored
@@ -343,7 +343,7 @@ class AnswerApplier(NamedTuple):
             if _is_asked(fixed, design):
                 design = self._apply_forward(design, fixed)
         broken = [fixed for fixed in self._list_fixed_answers() if not _is_met(fixed, design)]
-        if broken or not answer.holds_in(design):
+        if broken or not answer.is_set_in(design):
             decision, value, _ = (broken or changed)[0]
             raise DesignError(
                 f"It conflicts with the fixed answer {decision.id}={format_answer(value)}."
@@ -375,7 +375,7 @@ def record_answer(
         if is_derived and group is None:  # an earlier answer is derived again, and not restored
             continue
         old = decisions.get_answer(question, before, group)
-        if Answer(question, old, group).holds_in(after):
+        if Answer(question, old, group).is_set_in(after):
             continue
         earlier = withdrawals.get((question.id, group), ())
         by_answer = {repr(w.answer): _extend_withdrawal(w, before, after) for w in earlier}
@@ -424,7 +424,7 @@ def _is_asked(answer: Answer, design: Design) -> bool:
 
 def _is_met(answer: Answer, design: Design) -> bool:
     """Return whether the design has the answer and uses it, as EKS does not use a node count."""
-    return answer.holds_in(design) and (
+    return answer.is_set_in(design) and (
         answer.decision.applies(design) or _is_asked(answer, design)
     )
 

@@ -1,4 +1,4 @@
-"""Applies the rules' own fixes to a candidate, so that a small flaw does not rule it out."""
+"""Applies the rules' automatic fixes to a design, so that a small flaw does not rule it out."""
 
 from __future__ import annotations
 
@@ -13,34 +13,37 @@ from advisor.model.design import Design
 from advisor.rules import RuleBook, Severity
 from advisor.rules.rule import BROKEN_RULE
 
-_MOST_FIXES: Final = 20
+_MAX_FIXES: Final = 20
 
 
 def fix_new_problems(
-    moved: Evaluation,
-    known: Collection[str],
+    evaluation: Evaluation,
+    ignored_rules: Collection[str],
     evaluator: Callable[[Design], Evaluation],
     rules: RuleBook,
     keep: tuple[str, ...] = ("workload.",),
 ) -> Evaluation:
-    """Apply the automatic fixes for errors and warnings, except those of the rules in ``known``.
+    """Apply the automatic fixes for errors and warnings, and return the new evaluation.
 
-    A fix is skipped if it would change a field that starts with one of ``keep``.
+    Each rule outside ``ignored_rules`` is tried once. A fix is skipped if it would make the design
+    invalid, or change a field whose path starts with an item of ``keep``.
     """
-    tried = {BROKEN_RULE}  # it reports a rule file, and is no rule with a fix
-    for _ in range(_MOST_FIXES):
-        new = [
+    tried_rules = {BROKEN_RULE}  # this finding reports an invalid rule file, and has no fix
+    for _ in range(_MAX_FIXES):
+        untried_rules = [
             finding.rule
-            for finding in moved.findings.fired
-            if finding.severity != Severity.ADVICE and finding.rule not in {*known, *tried}
+            for finding in evaluation.findings.fired
+            if finding.severity != Severity.ADVICE
+            and finding.rule not in {*ignored_rules, *tried_rules}
         ]
-        if not new:
+        if not untried_rules:
             break
-        tried.add(new[0])
-        changes = compute_fix_changes(moved, rules, new[0])
+        rule_id = untried_rules[0]
+        tried_rules.add(rule_id)
+        changes = compute_fix_changes(evaluation, rules, rule_id)
         if changes and not any(field.startswith(keep) for field in changes):
             try:
-                moved = evaluator(paths.replace(moved.design, changes))
+                evaluation = evaluator(paths.replace(evaluation.design, changes))
             except ValidationError:
                 continue
-    return moved
+    return evaluation

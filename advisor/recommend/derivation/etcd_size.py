@@ -20,7 +20,10 @@ SIZED_FOR_DATABASE: Final = (QUOTA, "control_plane.instance_type", "etcd.instanc
 
 
 def list_etcd_differences(before: Design, after: Design) -> list[str]:
-    """Return the fields that follow the size of the database, if they differ."""
+    """Return which of etcd's quota and instance type differ between two designs.
+
+    The list is empty on EKS, and if the design has no expected database size.
+    """
     if before.control_plane.managed or after.control_plane.managed:
         return []
     if after.etcd.expected_db_gib is None:
@@ -30,14 +33,14 @@ def list_etcd_differences(before: Design, after: Design) -> list[str]:
 
 
 def size_etcd(design: Design, keep: Collection[str], catalog: Catalog) -> Design:
-    """Raise the quota and the instance size, except for the fields in ``keep``."""
-    needed = compute_needed_quota_gib(design, catalog)
-    if design.control_plane.managed or needed is None or needed <= design.etcd.quota_gib:
+    """Raise etcd's quota and instance size to fit its database, except for fields in ``keep``."""
+    needed_gib = compute_needed_quota_gib(design, catalog)
+    if design.control_plane.managed or needed_gib is None or needed_gib <= design.etcd.quota_gib:
         return design
     if QUOTA in keep:
         return design
-    changes: dict[str, object] = {QUOTA: needed}
-    field = get_etcd_instance_field(design)
-    if field not in keep:
-        changes[field] = find_instance_type_for_quota(design, needed, catalog)
+    changes: dict[str, object] = {QUOTA: needed_gib}
+    instance_field = get_etcd_instance_field(design)
+    if instance_field not in keep:
+        changes[instance_field] = find_instance_type_for_quota(design, needed_gib, catalog)
     return paths.replace(design, changes)

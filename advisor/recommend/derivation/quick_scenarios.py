@@ -1,10 +1,15 @@
-"""Evaluates the scenarios of the many candidates for a large workload, without placing pods."""
+"""Speeds up the failure scenarios of drafts that have many pods.
+
+A derivation evaluates many drafts, and scheduling every pod in each would be slow. So it compares
+total capacity instead, and merges similar pod shapes. A shape is the requests, constraints and
+replica count of one workload, such as a Deployment.
+"""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from functools import lru_cache
-from typing import Final
+from typing import Final, NamedTuple
 
 from advisor.evaluate import Evaluation
 from advisor.model.sections.shapes import PodShape
@@ -15,20 +20,31 @@ from advisor.scheduling import PodSet
 from advisor.scheduling.bounds import find_limit_per_node
 
 _MAX_SIMULATED_PODS: Final = 500
-"""Beyond this, only the proposals that are shown are simulated, in ``confirm_scheduling``."""
+"""With more pods, only the proposals that the user sees get a scheduling simulation."""
 _REDUNDANT_REPLICAS: Final = 3
 
 
+class _MergedShapes(NamedTuple):
+    """The pod shapes after merging, and the applications that no longer have their own."""
+
+    shapes: tuple[PodShape, ...]
+    removed_applications: frozenset[str]
+
+
 def simplify_scenarios(evaluation: Evaluation) -> Evaluation:
-    """Return ``evaluation``, with scenarios from capacity bounds if it has many pods."""
+    """Return ``evaluation`` with scenarios that schedule no pods, if it has many of them."""
     design, workload = evaluation.design, evaluation.design.workload
     if not workload.shapes or workload.pods <= _MAX_SIMULATED_PODS:
         return evaluation
-    shapes, merged_names = _merge_stateless_shapes(workload.shapes, workload.peak_factor)
-    applications = tuple(each for each in workload.applications if each.name not in merged_names)
-    merged = workload.model_copy(update={"shapes": shapes, "applications": applications})
+    merge = _merge_stateless_shapes(workload.shapes, workload.peak_factor)
+    applications = tuple(
+        app for app in workload.applications if app.name not in merge.removed_applications
+    )
+    merged_workload = workload.model_copy(
+        update={"shapes": merge.shapes, "applications": applications}
+    )
     scenarios = ScenarioResults(
-        design.model_copy(update={"workload": merged}),
+        design.model_copy(update={"workload": merged_workload}),
         evaluation.scenarios.catalog,
         evaluation.scenarios.parameters,
         simulate_pods=False,
@@ -37,30 +53,33 @@ def simplify_scenarios(evaluation: Evaluation) -> Evaluation:
 
 
 @lru_cache(maxsize=4)
-def _merge_stateless_shapes(
-    shapes: tuple[PodShape, ...], peak_factor: float
-) -> tuple[tuple[PodShape, ...], frozenset[str]]:
-    """Merge the replicated, stateless workloads that differ only in name and size.
-
-    Returns the remaining shapes, and the application names of those that were merged away.
-    """
-    by_key: dict[object, list[PodShape]] = {}
+def _merge_stateless_shapes(shapes: tuple[PodShape, ...], peak_factor: float) -> _MergedShapes:
+    """Merge the replicated, stateless shapes that differ only in name and replica count."""
+    shapes_by_key: dict[PodShape | str, list[PodShape]] = {}
     for shape in shapes:
-        constrained = shape.stateful or find_limit_per_node(PodSet.of(shape), nodes_failed=True)
-        mergeable = not constrained and shape.replicas >= _REDUNDANT_REPLICAS
-        anonymous = {"name": "", "replicas": 0, "peak_replicas": None}
-        key = shape.model_copy(update=anonymous) if mergeable else shape.name
-        by_key.setdefault(key, []).append(shape)
-    merged = tuple(
-        same[0].model_copy(
-            update={
-                "replicas": sum(shape.replicas for shape in same),
-                "peak_replicas": sum(count_peak_replicas(shape, peak_factor) for shape in same),
-            }
-        )
-        if same[1:]
-        else same[0]
-        for same in by_key.values()
-    )
-    others = (shape for same in by_key.values() for shape in same[1:])
-    return merged, frozenset(derive_application_name(s.name.rpartition("/")[2]) for s in others)
+        shapes_by_key.setdefault(_build_merge_key(shape), []).append(shape)
+    merged_shapes = []
+    removed_applications = set()
+    for similar_shapes in shapes_by_key.values():
+        merged_shapes.append(_combine_shapes(similar_shapes, peak_factor))
+        for shape in similar_shapes[1:]:
+            name_without_namespace = shape.name.rpartition("/")[2]
+            removed_applications.add(derive_application_name(name_without_namespace))
+    return _MergedShapes(tuple(merged_shapes), frozenset(removed_applications))
+
+
+def _build_merge_key(shape: PodShape) -> PodShape | str:
+    """Return a key that is equal for shapes that can be merged."""
+    is_constrained = shape.stateful or find_limit_per_node(PodSet.of(shape), nodes_failed=True)
+    if is_constrained or shape.replicas < _REDUNDANT_REPLICAS:
+        return shape.name
+    return shape.model_copy(update={"name": "", "replicas": 0, "peak_replicas": None})
+
+
+def _combine_shapes(shapes: list[PodShape], peak_factor: float) -> PodShape:
+    """Return the first shape with the replicas of all ``shapes``."""
+    if len(shapes) == 1:
+        return shapes[0]
+    replicas = sum(shape.replicas for shape in shapes)
+    peak_replicas = sum(count_peak_replicas(shape, peak_factor) for shape in shapes)
+    return shapes[0].model_copy(update={"replicas": replicas, "peak_replicas": peak_replicas})

@@ -1,6 +1,8 @@
-"""Decides whether a design that was not derived should take the choice of a stage.
+"""Decides whether a preset or an imported design should take the choice of a stage.
 
-Its values are all given, and its cluster may be running, so a preference alone is not enough.
+Its cluster may be running, so the design is evaluated with and without the choice. The current
+answer stays if it has fewer errors or meets more goals, or if there is an objection to the change,
+such as replacing running nodes, that no benefit outweighs.
 """
 
 from __future__ import annotations
@@ -32,63 +34,84 @@ from advisor.recommend.stages import Choice
 _DECIDED_BY_GOALS: Final = frozenset(
     {"zone-count", "nat", "control-plane-count", "etcd-members", "region-mode"}
 )
-_SIZED_BY_GOALS: Final = frozenset({"zone-count", "control-plane-count", "etcd-members"})
+_COUNT_QUESTIONS: Final = frozenset({"zone-count", "control-plane-count", "etcd-members"})
 
 
 class Review(NamedTuple):
     """The outcome of reviewing one choice."""
 
     choice: Choice | None
-    """What to recommend instead; None if the design does not show enough to recommend anything."""
+    """What to recommend; None if the design does not show enough to recommend anything."""
     is_accepted: bool = False
+    """Whether the design should change to the stage's choice."""
 
 
 def review_choice(
     design: Design, answer: Answer, choice: Choice, context: DerivationContext
 ) -> Review:
-    """Accept ``choice``, or say why the design's own answer stays."""
-    decision, assumed = answer.decision, design.origin.assumed
-    goals = ("goals.environment", "goals.survive_zone_loss")
-    has_unknown_goals = all(is_assumed(assumed, goal) for goal in goals)
-    if is_assumed(assumed, decision.path) or (
-        has_unknown_goals and decision.id in _DECIDED_BY_GOALS
-    ):
+    """Accept the stage's ``choice``, or recommend the current answer and say why.
+
+    ``answer`` is the question with the value of ``choice``.
+    """
+    decision = answer.decision
+    if _depends_on_assumed_values(design, decision):
         return Review(None)
-    own = decisions.get_answer(decision, design)
+    current_value = decisions.get_answer(decision, design)
     applier = AnswerApplier(context.evaluate, context.catalog, AnswerContext())
     try:
         changed = applier.apply(design, answer)
     except AdvisorError:
         return Review(None)
-    before = context.evaluate(design)
-    scope = build_scope(before, decision.path)
+    evaluation = context.evaluate(design)
+    scope = build_scope(evaluation, decision.path)
     objection = find_objection(decision, design, changed, context.catalog, AnswerContext())
-    objection = objection or _object_to_disruption(design, changed, answer)
-    current = Candidate(label_answer(decision, own), before, scope=scope)
-    name = label_answer(decision, choice.value)
-    option = Candidate(name, context.evaluate(changed), objection, scope)
+    objection = objection or _find_running_cluster_objection(design, changed, answer)
+    current = Candidate(label_answer(decision, current_value), evaluation, scope=scope)
+    proposed_label = label_answer(decision, choice.value)
+    proposed = Candidate(proposed_label, context.evaluate(changed), objection, scope)
+    # The first of these comparisons in which the two designs differ decides.
     tests: list[Test] = [OBJECTION_TEST, NEW_ERROR_TEST, ERROR_TEST, GOAL_TEST]
     if objection is not None:
         tests.append(WARNING_TEST)
-    winner, test = find_deciding_test(current, option, tests)
-    if winner is option or (winner is None and objection is None):
+    winner, deciding_test = find_deciding_test(current, proposed, tests)
+    if winner is proposed or (winner is None and objection is None):
         return Review(choice, is_accepted=True)
-    test = test or OBJECTION_TEST
-    reason = explain_choice(current, option, test, "It")
-    return Review(Choice(own, reason, test.criterion, rival=choice.value))
+    deciding_test = deciding_test or OBJECTION_TEST
+    reason = explain_choice(current, proposed, deciding_test, "It")
+    return Review(Choice(current_value, reason, deciding_test.criterion, rival=choice.value))
 
 
-def _object_to_disruption(before: Design, after: Design, answer: Answer) -> Objection | None:
+def _depends_on_assumed_values(design: Design, decision: decisions.Decision) -> bool:
+    """Return whether the current answer, or the goals that would decide it, are only assumed."""
+    assumed = design.origin.assumed
+    if is_assumed(assumed, decision.path):
+        return True
+    goals = ("goals.environment", "goals.survive_zone_loss")
+    return decision.id in _DECIDED_BY_GOALS and all(is_assumed(assumed, goal) for goal in goals)
+
+
+def _find_running_cluster_objection(
+    before: Design, after: Design, answer: Answer
+) -> Objection | None:
+    """Return an objection if a running cluster would lose its nodes or some redundancy.
+
+    Less redundancy counts only if it is not known whether the cluster must survive an AZ outage.
+    ``explain_choice`` fills in the placeholders of the text.
+    """
     if not cluster_exists(before):
         return None
     question = answer.decision.id
-    kinds_before, kinds_after = ({pool.kind for pool in d.nodes.pools} for d in (before, after))
+    kinds_before = {pool.kind for pool in before.nodes.pools}
+    kinds_after = {pool.kind for pool in after.nodes.pools}
     if question == "autoscaler" and kinds_before != kinds_after:
         return Objection("{name} would {cost}, but replace the running nodes.", is_final=False)
-    own = decisions.get_answer(answer.decision, before)
-    is_unknown = is_assumed(before.origin.assumed, "goals.survive_zone_loss")
-    is_weaker = answer.value < own if question in _SIZED_BY_GOALS else answer.value == "single"
-    if is_unknown and is_weaker:
+    current_value = decisions.get_answer(answer.decision, before)
+    is_zone_goal_assumed = is_assumed(before.origin.assumed, "goals.survive_zone_loss")
+    if question in _COUNT_QUESTIONS:
+        is_less_redundant = answer.value < current_value
+    else:
+        is_less_redundant = answer.value == "single"  # one NAT gateway or one Region
+    if is_zone_goal_assumed and is_less_redundant:
         return Objection(
             "{name} would {cost}, but does worse in an AZ outage, which you may need to survive."
         )

@@ -1,6 +1,6 @@
-"""Builds the design that the stages start from: the settings of a platform, and the given answers.
+"""Builds the design that the stages start from: a preset with the held values applied.
 
-The result depends only on the answers, so the order in which they were given does not matter.
+The result does not depend on the order in which the user answered.
 """
 
 from __future__ import annotations
@@ -68,133 +68,166 @@ _ON_KOPS: Final[dict[str, Any]] = {
     "load_balancing.target_type": "ip",
     "load_balancing.readiness_gates": True,
 }
-"""The stages take an overlay network or an NLB in a starting design for the user's answer."""
+"""Replaces the preset's overlay network and NLB, which the stages would mistake for answers."""
 _REGION: Final = "placement.region"
 
 
-class Start(NamedTuple):
-    """A design with all given answers that can hold together."""
+class StartingDesign(NamedTuple):
+    """A design with all the answers that are compatible with each other."""
 
     design: Design
     excluded: dict[str, str]
-    """Maps the field of each answer that does not hold to that of the answer which excludes it."""
+    """Maps the field of each answer that was left out to the field that it conflicts with."""
 
 
-def build_starting_design(given: Given, catalog: Catalog, first: str | None = None) -> Start:
-    """Return the design before any choice. Its node groups are templates, unless they are held.
+def build_starting_design(
+    given: Given, catalog: Catalog, winning_field: str | None = None
+) -> StartingDesign:
+    """Return the design before any stage runs. Its node groups are placeholders, unless held.
 
     Args:
-        first: The field whose answer prevails if answers exclude each other.
+        winning_field: The field whose answer prevails if answers exclude each other.
     """
     from advisor.recommend.needs import list_default_goals  # not needed for an existing design
 
-    provisioner, excluded = choose_provisioner(given.values, given.design, first)
+    provisioner, excluded = choose_provisioner(given.values, given.design, winning_field)
     values = {path: value for path, value in given.values.items() if path not in excluded}
     environment = Environment(values.get("goals.environment", Environment.PRODUCTION))
     region = values.get(_REGION, given.design.placement.region)
-    design = _keep_example_bucket(_adapt_preset(provisioner, environment, region), given.design)
+    design = _adapt_preset(provisioner, environment, region)
+    design = _keep_example_bucket(design, given.design)
     design = _keep_ingress_defaults(design, given.design)
-    needs = {path: value for path, value in values.items() if _is_plain_need(path)}
+
+    needs = {path: value for path, value in values.items() if _is_need_without_settings(path)}
     commitments = _list_commitments(given, managed=provisioner.managed)
     design = apply_changes(design, commitments | list_default_goals(values) | needs)
-    answers = {p: v for p, v in values.items() if p not in needs and p not in (TOOL, MANAGED)}
-    design, overridden = _apply_answers(design, answers, first)
-    design = estimate_workload(design, [path for path in ESTIMATES if path not in values], catalog)
+    applied_fields = {*needs, TOOL, MANAGED}
+    answers = {path: value for path, value in values.items() if path not in applied_fields}
+    answered = _apply_answers(design, answers, winning_field)
+    fields_to_estimate = [path for path in ESTIMATES if path not in values]
+    design = estimate_workload(answered.design, fields_to_estimate, catalog)
     if given.holds_groups:
         design = with_node_groups(design, given.design.nodes.pools)
     elif _asks_for_one_zone(given):
         patch = decisions.build_offered_answer_patch(decisions.ZONE_COUNT, 1, design)
         design = apply_changes(design, patch)
-    own = {name: getattr(given.design, name) for name in (*DESCRIPTIVE_FIELDS, "origin")}
-    return Start(design.model_copy(update=own), excluded | overridden)
+    metadata = {name: getattr(given.design, name) for name in (*DESCRIPTIVE_FIELDS, "origin")}
+    return StartingDesign(design.model_copy(update=metadata), excluded | answered.excluded)
 
 
-def _keep_example_bucket(design: Design, stored: Design) -> Design:
-    """A design that has another example name keeps it, so that its export stays the same."""
-    bucket = stored.identity.discovery_store
+def _keep_example_bucket(design: Design, earlier: Design) -> Design:
+    """Keep the earlier placeholder name of the OIDC bucket, so that exports do not change."""
+    bucket = earlier.identity.discovery_store
     if design.identity.discovery_store is None or not is_example_bucket(bucket):
         return design
     return paths.replace(design, {"identity.discovery_store": bucket})
 
 
-def _keep_ingress_defaults(design: Design, stored: Design) -> Design:
-    """A design that is derived again keeps its defaults, unless it becomes another cluster."""
-    is_same_cluster = design.control_plane.managed == stored.control_plane.managed
-    if is_same_cluster and has_derived_architecture(stored):
-        return copy_ingress_defaults(stored, design)
+def _keep_ingress_defaults(design: Design, earlier: Design) -> Design:
+    """Copy the ingress defaults of an earlier derived design, unless it moves to or from EKS."""
+    is_same_cluster = design.control_plane.managed == earlier.control_plane.managed
+    if is_same_cluster and has_derived_architecture(earlier):
+        return copy_ingress_defaults(earlier, design)
     return design
 
 
 def _asks_for_one_zone(given: Given) -> bool:
-    """On EKS, that answer has two AZs, so the node groups show it."""
+    """Return whether the user wants the nodes in one AZ, although EKS needs subnets in two."""
     zones = given.values.get("placement.zones", ())
-    has_gained_a_zone = len(zones) == 1 < count_zones(given.design)  # by a switch to EKS
-    return has_gained_a_zone or (len(zones) == 2 and find_only_node_zone(given.design) == zones[0])
+    if len(zones) == 1:
+        return count_zones(given.design) > 1  # a switch to EKS has added the second AZ
+    return len(zones) == 2 and find_only_node_zone(given.design) == zones[0]
 
 
 @cache
 def _adapt_preset(provisioner: Provisioner, environment: Environment, region: str) -> Design:
+    """Return the EKS or kops preset, with the defaults for this tool, environment and Region."""
     changes = {"name": "proposal", **_FOR_NEW_CLUSTERS}
     if environment is not Environment.PRODUCTION:
         changes |= _OUTSIDE_PRODUCTION
     if environment is Environment.DEVELOPMENT:
-        changes |= _IN_DEVELOPMENT | ({} if provisioner.managed else _SELF_MANAGED_IN_DEVELOPMENT)
+        changes |= _IN_DEVELOPMENT
+        if not provisioner.managed:
+            changes |= _SELF_MANAGED_IN_DEVELOPMENT
     if not provisioner.managed:
         changes["identity.discovery_store"] = EXAMPLE_DISCOVERY_STORE
     if provisioner.tool is Tool.KOPS:
         changes |= _ON_KOPS
-    design = paths.replace(
-        presets.load("eks-standard" if provisioner.managed else "ha-kops"), changes
-    )
+    preset = presets.load("eks-standard" if provisioner.managed else "ha-kops")
+    design = paths.replace(preset, changes)
     design = apply_changes(design, build_patch(design, _REGION, region))
     if provisioner.tool is Tool(design.provisioner.tool):
         return design
     return apply_patch(design, build_patch(design, TOOL, provisioner.tool.value), keep=())
 
 
-def _is_plain_need(path: str) -> bool:
-    return path.startswith(("goals.", "workload.")) and path not in _list_fields_that_set_up()
+def _is_need_without_settings(path: str) -> bool:
+    """Return whether ``path`` is a goal or a workload field without dependent changes."""
+    return path.startswith(("goals.", "workload.")) and path not in _list_needs_with_settings()
 
 
 @cache
-def _list_fields_that_set_up() -> frozenset[str]:
+def _list_needs_with_settings() -> frozenset[str]:
+    """Return the goals and workload fields whose answers also turn on other settings."""
     return frozenset(decision.path for decision in decisions.registry() if decision.sets_up)
 
 
 def _list_commitments(given: Given, *, managed: bool) -> dict[str, Value]:
-    """The commitment is a need, although it is stored with the instances that it covers."""
+    """Return the changes that carry over the purchase option, such as a Savings Plan.
+
+    The user chooses it for the whole cluster, and the design stores it in the first node group.
+    """
     pools = given.design.nodes.pools
     purchase = paths.get_plain(given.design, "nodes.pools[0].purchase") if pools else "on-demand"
     changes = {"nodes.pools[0].purchase": purchase}
     return changes if managed else changes | {"control_plane.purchase": purchase}
 
 
-def _apply_answers(
-    design: Design, answers: Mapping[str, Value], first: str | None
-) -> tuple[Design, dict[str, str]]:
-    """Apply each answer with its dependent changes. Also return those that others override."""
-    position = {decision.path: index for index, decision in enumerate(decisions.registry())}
-    implied = list_implied_settings(answers)  # their need would set them without dependent changes
-    ordered = sorted(answers, key=lambda p: (p not in implied, position.get(p, len(position))))
-    overridden: dict[str, str] = {}
+def _sort_answered_fields(answers: Mapping[str, Value]) -> list[str]:
+    """Return the fields in the order of the questions, but with those that a goal implies first.
 
-    def apply(design: Design, path: str, *, again: bool = False) -> Design:
-        if paths.get_plain(design, path) == answers[path] and not again:
-            return design
+    Otherwise, the goal would set such a field, and the field's dependent changes would be skipped.
+    """
+    position = {decision.path: index for index, decision in enumerate(decisions.registry())}
+    implied = list_implied_settings(answers)
+    in_question_order = sorted(answers, key=lambda path: position.get(path, len(position)))
+    return sorted(in_question_order, key=lambda path: path not in implied)
+
+
+def _apply_answers(
+    design: Design, answers: Mapping[str, Value], winning_field: str | None
+) -> StartingDesign:
+    """Apply each answer with its dependent changes, and report those that others override."""
+    overridden_by: dict[str, str] = {}
+
+    def has_answer(design: Design, path: str) -> bool:
+        return bool(paths.get_plain(design, path) == answers[path])
+
+    def apply_answer(design: Design, path: str) -> Design:
         patch = build_patch(design, path, answers[path])
-        overridden.pop(path, None)
-        overridden.update({p: path for p in patch if p in answers and patch[p] != answers[p]})
+        overridden_by.pop(path, None)
+        conflicts = [
+            field for field in patch if field in answers and patch[field] != answers[field]
+        ]
+        overridden_by.update(dict.fromkeys(conflicts, path))
         return apply_patch(design, patch, keep=answers)
 
-    for path in ordered:
-        design = apply(design, path)
-    # A dependent change is often only a default, which the answer can replace again.
-    for path in [path for path in ordered if path in overridden]:
-        design = apply(design, path)
-    # A need still holds as a value after an answer has undone what it set up.
-    if first in answers and (first in overridden or first in _list_fields_that_set_up()):
-        design = apply(design, first, again=True)
-    still = {p: by for p, by in overridden.items() if paths.get_plain(design, p) != answers[p]}
+    fields = _sort_answered_fields(answers)
+    for path in fields:
+        if not has_answer(design, path):
+            design = apply_answer(design, path)
+    # A dependent change is often only a default, so each overridden answer gets a second try.
+    overridden_fields = [path for path in fields if path in overridden_by]
+    for path in overridden_fields:
+        if not has_answer(design, path):
+            design = apply_answer(design, path)
+    # Apply the winner last. Even if its value is intact, the settings it turned on may not be.
+    may_be_undone = winning_field in overridden_by or winning_field in _list_needs_with_settings()
+    if winning_field and winning_field in answers and may_be_undone:
+        design = apply_answer(design, winning_field)
+    excluded = {
+        path: cause for path, cause in overridden_by.items() if not has_answer(design, path)
+    }
     if "network.endpoints" not in answers:
         design = add_required_endpoints(design)
-    return design, still
+    return StartingDesign(design, excluded)

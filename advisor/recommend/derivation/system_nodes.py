@@ -1,4 +1,7 @@
-"""Gives a derived design the taint of its system nodes, and the sizes of what runs on them."""
+"""Taints the system node group of a derived design, and sizes the services that run on it.
+
+The system node group runs add-ons such as Karpenter and CoreDNS.
+"""
 
 from __future__ import annotations
 
@@ -22,22 +25,24 @@ _TAINT: Final = Taint(key=SYSTEM_TAINT, value="true")
 
 
 def apply_service_sizes(design: Design, sizes: Mapping[str, int], given: Given) -> Design:
-    """Return ``design`` with those of ``sizes`` that are neither given nor held.
+    """Set the sizes of cluster services, which ``sizes`` lists by field, unless they are held.
 
-    System nodes that the user set up do not grow, so what runs on them stays as it is.
+    If the node groups are held, the system nodes cannot grow, so the services keep their earlier
+    sizes.
     """
     changes = {}
-    for path, derived in sizes.items():
-        size = paths.get(given.design, path) if given.holds_groups else derived
+    for path, derived_size in sizes.items():
+        size = paths.get(given.design, path) if given.holds_groups else derived_size
         if path not in given.values and size != paths.get(design, path):
             changes[path] = size
     return paths.replace(design, changes) if changes else design
 
 
 def taint_system_group(design: Design, given: Given) -> Design:
-    """Keep the workload off the nodes that Karpenter needs to launch any others.
+    """Taint the system nodes of a large production EKS cluster that uses Karpenter.
 
-    A small cluster shares them, because it would pay much more for the workers that replace them.
+    This keeps the workload off the nodes that Karpenter itself runs on. A small cluster shares
+    them, because separate workers would raise its cost too much.
     """
     is_large = design.workload.cpu_requests_vcpus >= SYSTEM_GROUP_FROM_VCPUS
     is_production = design.goals.environment is Environment.PRODUCTION
@@ -48,17 +53,22 @@ def taint_system_group(design: Design, given: Given) -> Design:
 
 
 def untaint_beside_node_groups(design: Design, given: Given) -> Design:
-    """Add-ons get no tolerations if a node group has no taint, and would avoid the system nodes."""
+    """Remove the system taint if the design also has a node group without taints.
+
+    Add-ons get no tolerations in such a design, so they could not run on tainted system nodes.
+    """
     if given.holds_groups or all(pool.taints for pool in list_static_pools(design)):
         return design
     return _set_system_taints(design, ())
 
 
 def _set_system_taints(design: Design, taints: tuple[Taint, ...]) -> Design:
-    pools = tuple(
-        pool.model_copy(update={"taints": taints})
-        if pool.taints in ((), (_TAINT,)) and is_reserved_for_addons(pool, design)
-        else pool
-        for pool in design.nodes.pools
-    )
-    return design if pools == design.nodes.pools else with_node_groups(design, pools)
+    """Set the taints of the system node groups, except for groups with custom taints."""
+    pools = list(design.nodes.pools)
+    for index, pool in enumerate(design.nodes.pools):
+        has_custom_taints = pool.taints and pool.taints != (_TAINT,)
+        if not has_custom_taints and is_reserved_for_addons(pool, design):
+            pools[index] = pool.model_copy(update={"taints": taints})
+    if tuple(pools) == design.nodes.pools:
+        return design
+    return with_node_groups(design, tuple(pools))

@@ -1,4 +1,8 @@
-"""Decides which fields count as given after an answer, a fix or a saving."""
+"""Decides which fields count as given after an answer, a fix or a saving.
+
+The ``record_`` functions write this into a design that was changed in place. The ``read_given_``
+functions return it as the input of a new derivation.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +13,7 @@ from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions import Decision
 from advisor.decisions.conditions import uses_kops
+from advisor.decisions.decision import Value
 from advisor.decisions.needs.stated_pods import STATED_POD_FIELDS
 from advisor.decisions.offers import (
     Provisioner,
@@ -46,29 +51,37 @@ from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS, ETCD_TO
 from advisor.recommend.derivation.nodes import NodeRequest, size_nodes
 from advisor.recommend.derivation.starting_design import build_starting_design
 from advisor.recommend.edits.fix_answers import is_count
-from advisor.recommend.edits.set_aside import MOVING_QUESTIONS
+from advisor.recommend.edits.set_aside import LOCATION_QUESTIONS
 from advisor.recommend.layouts import compute_spot_share
 
 
 def record_answer_in_design(before: Design, after: Design, answer: Answer) -> Design:
-    """Return ``after`` with the answer as given, and with what the answer changed as derived."""
+    """Return ``after`` with the answer marked as given, and its dependent changes as derived."""
     if not has_derived_architecture(before):
-        defaults = [path for path in NEW_INGRESS_DEFAULTS if is_derived(before, path)]
-        estimates = [path for path in list_estimates(before) if path != answer.decision.path]
-        tool = [TOOL] if _is_tool_forced_by_etcd(before, after, answer) else []
-        return record_estimates(after, [*estimates, *defaults, *tool])
-    fields = _list_fields_with_answer(before, answer)
-    if answer.decision.id not in MOVING_QUESTIONS:
-        fields -= _list_overridden_fields(before, after, fields, answer)
+        return record_estimates(after, _list_fields_still_derived(before, after, answer))
+    given_fields = _list_fields_with_answer(before, answer)
+    if answer.decision.id not in LOCATION_QUESTIONS:
+        given_fields -= _list_overridden_fields(before, after, given_fields, answer)
     if _is_tool_forced_by_etcd(before, after, answer):
-        return record_given_fields(after, fields)
-    # A CNI that leaves EKS leads to kops, as a self-managed control plane does by itself.
-    follows_cni = answer.decision.id == "cni" and before.control_plane.managed and uses_kops(after)
-    if after.provisioner.tool != before.provisioner.tool and not follows_cni:
-        fields.add(TOOL)  # the user was told of the switch, so it stays
+        return record_given_fields(after, given_fields)
+    # A CNI that EKS cannot run leads to kops. That is only a default, so the tool stays derived.
+    is_kops_for_cni = (
+        answer.decision.id == "cni" and before.control_plane.managed and uses_kops(after)
+    )
+    if after.provisioner.tool != before.provisioner.tool and not is_kops_for_cni:
+        given_fields.add(TOOL)  # the user was told of the switch, so it stays
     if after.control_plane.managed != before.control_plane.managed:
-        fields.add(MANAGED)
-    return record_given_fields(after, fields)
+        given_fields.add(MANAGED)
+    return record_given_fields(after, given_fields)
+
+
+def _list_fields_still_derived(before: Design, after: Design, answer: Answer) -> list[str]:
+    """Return the few fields of a preset or an import that count as derived after an answer."""
+    fields = [path for path in list_estimates(before) if path != answer.decision.path]
+    fields += [path for path in NEW_INGRESS_DEFAULTS if is_derived(before, path)]
+    if _is_tool_forced_by_etcd(before, after, answer):
+        fields.append(TOOL)
+    return fields
 
 
 def _is_tool_forced_by_etcd(before: Design, after: Design, answer: Answer) -> bool:
@@ -82,58 +95,93 @@ def _is_tool_forced_by_etcd(before: Design, after: Design, answer: Answer) -> bo
 
 
 def read_given_with_answer(
-    before: Design, patched: Design, answer: Answer, run: AnswerContext, catalog: Catalog
+    before: Design, patched: Design, answer: Answer, answer_context: AnswerContext, catalog: Catalog
 ) -> Given:
-    """Return what to derive from: the answer, and the earlier ones that it does not exclude.
+    """Return the input of a derivation: the new answer, and the compatible earlier ones.
 
     Args:
         patched: ``before`` with the answer and its dependent changes.
     """
-    path, fields = answer.decision.path, _list_fields_with_answer(before, answer)
-    if answer.decision.id == "tool" and run.chooses_tool_last and not patched.control_plane.managed:
-        fields.add(MANAGED)  # CloudFormation and Cluster API alone would mean EKS
+    path = answer.decision.path
+    fields = _list_fields_with_answer(before, answer)
+    if (
+        answer.decision.id == "tool"
+        and answer_context.chooses_tool_last
+        and not patched.control_plane.managed
+    ):
+        fields.add(MANAGED)  # otherwise, CloudFormation or Cluster API would default to EKS
     if answer.pool is None and _needs_conceded_control_plane(before, {path: answer.value}):
         fields.add(MANAGED)
     given = read_given(_narrow_derived_types(before, patched, fields, catalog), fields)
-    if answer.decision.id not in MOVING_QUESTIONS:
-        # A dependent change is no answer, so the earlier answers keep their values.
-        earlier = {p: paths.get_plain(before, p) for p in fields if is_field(p) and p != path}
+    if answer.decision.id not in LOCATION_QUESTIONS:
+        # Earlier answers win over dependent changes, so take their values from before the patch.
+        earlier_answers = {
+            field: paths.get_plain(before, field)
+            for field in fields
+            if is_field(field) and field != path
+        }
         if answer.decision.id == "tool":
-            earlier.pop(MANAGED, None)
-        given = given.add(earlier)
+            earlier_answers.pop(MANAGED, None)
+        given = given.add(earlier_answers)
     return _remove_excluded_answers(given, before, path, catalog)
 
 
 def read_given_with_changes(design: Design, changes: Changes) -> Given:
-    """Return what to derive from, with ``changes`` as given. A derived count stays derived."""
-    fields, edited = set(list_given_fields(design)), design
-    values = {p: value for p, value in changes.items() if is_field(p) or p == SPOT_SHARE}
-    if changes.keys() - {*values, COMMITMENT}:
+    """Return the input of a derivation in which ``changes`` are given too.
+
+    A node count that was derived stays derived, even if ``changes`` set it.
+    """
+    fields = set(list_given_fields(design))
+    edited = design
+    values = {
+        path: value for path, value in changes.items() if is_field(path) or path == SPOT_SHARE
+    }
+    other_paths = changes.keys() - {*values, COMMITMENT}
+    if other_paths:  # such as the settings of a node group, which are read from the design
         edited = apply_changes(design, changes)
-        counts = {path for path in design.origin.derived if is_count(path)}
-        fields |= list_given_fields(edited) - counts
+        derived_counts = {path for path in design.origin.derived if is_count(path)}
+        fields |= list_given_fields(edited) - derived_counts
     if COMMITMENT in changes:
-        covered = [i for i, p in enumerate(design.nodes.pools) if not i or p.spot_percent < 100]
-        purchases = {f"nodes.pools[{index}].purchase": changes[COMMITMENT] for index in covered}
-        edited = apply_changes(edited, purchases)
+        edited = apply_changes(edited, _build_commitment_changes(design, changes[COMMITMENT]))
     if _needs_conceded_control_plane(design, changes):
         fields.add(MANAGED)
     return read_given(edited, fields.union(values)).add(values)
 
 
+def _build_commitment_changes(design: Design, purchase: Value) -> Changes:
+    """Return the changes that set a purchase option on all groups with On-Demand nodes.
+
+    The first group always gets it, because a derivation reads the option from there.
+    """
+    return {
+        f"nodes.pools[{index}].purchase": purchase
+        for index, pool in enumerate(design.nodes.pools)
+        if index == 0 or pool.spot_percent < 100
+    }
+
+
+def _get_group_field(decision: Decision) -> str:
+    """Return the field that a node group question sets, such as "min" for "nodes.pools[].min"."""
+    return decision.path.rpartition("[].")[2]
+
+
 def list_fields_of_question(design: Design, decision: Decision, pool: str | None) -> list[str]:
-    """Return what to release, so that the answer to a question follows the others again."""
+    """Return the fields to release so that the answer to a question is derived again."""
     if pool is None:
         return [decision.path]
-    name, field = find_node_group(design, pool).name, decision.path.rpartition("[].")[2]
+    name = find_node_group(design, pool).name
+    field = _get_group_field(decision)
     if field in PLANNED_FIELDS:
         return [decision.path, format_group_path(name, field)]
-    # The other fields share one entry, so releasing it would lose the labels and taints too.
+    # A group's other settings are given or derived together, so releasing one would lose them all.
     return [decision.path]
 
 
 def _needs_conceded_control_plane(design: Design, changes: Changes) -> bool:
-    """If only the budget made the control plane self-managed, an answer about it must keep it."""
+    """Return whether ``changes`` need a control plane that is self-managed only for a budget.
+
+    It must then become given, because a larger budget would bring back EKS and lose the changes.
+    """
     if design.control_plane.managed or design.goals.monthly_budget_usd is None:
         return False
     if not list_given_fields(design).isdisjoint(CONTROL_PLANE_FIELDS):
@@ -144,27 +192,32 @@ def _needs_conceded_control_plane(design: Design, changes: Changes) -> bool:
 
 def replace_unusable_karpenter(before: Design, after: Design, catalog: Catalog) -> Design:
     """Switch to Cluster Autoscaler if an answer led to a tool that exports no NodePool."""
-    if _lacks_node_pools(before) or not _lacks_node_pools(after):
+    if _has_unusable_karpenter(before) or not _has_unusable_karpenter(after):
         return after
     fields = list_given_fields(before)
     patch = build_patch(after, AUTOSCALER, NodeAutoscaler.CLUSTER_AUTOSCALER.value)
-    switched = _narrow_derived_types(after, apply_patch(after, patch, keep=fields), fields, catalog)
-    share = compute_spot_share(before, catalog)
-    return size_nodes(switched, read_given(switched, fields), NodeRequest(share), catalog)
+    patched = apply_patch(after, patch, keep=fields)
+    switched = _narrow_derived_types(after, patched, fields, catalog)
+    spot_share = compute_spot_share(before, catalog)
+    return size_nodes(switched, read_given(switched, fields), NodeRequest(spot_share), catalog)
 
 
-def _lacks_node_pools(design: Design) -> bool:
+def _has_unusable_karpenter(design: Design) -> bool:
+    """Return whether the design uses Karpenter with a tool that cannot export NodePools."""
     return uses_karpenter(design) and not can_export_karpenter(design)
 
 
 def _narrow_derived_types(
     before: Design, after: Design, given_fields: Collection[str], catalog: Catalog
 ) -> Design:
-    """Leave one instance size to a former NodePool, as Cluster Autoscaler needs."""
+    """Limit each NodePool that became a node group to instance types of one size.
+
+    Cluster Autoscaler needs equal nodes in a group. Given instance types stay as they are.
+    """
 
     def get_size(name: str) -> object:
-        kind = catalog.instance_type(name)
-        return kind and (kind.vcpus, kind.memory_gib)
+        instance = catalog.instance_type(name)
+        return instance and (instance.vcpus, instance.memory_gib)
 
     node_pools = {pool.name for pool in before.nodes.pools if pool.kind in NODE_POOL_KINDS}
     changes = {}
@@ -178,7 +231,9 @@ def _narrow_derived_types(
 
 
 def _list_fields_with_answer(design: Design, answer: Answer) -> set[str]:
-    fields, decision = set(list_given_fields(design)), answer.decision
+    """Return the given fields, with the answered one and without those that it supersedes."""
+    fields = set(list_given_fields(design))
+    decision = answer.decision
     if answer.pool is None:
         if decision.id == "spot" and not answer.value:
             fields.discard(SPOT_SHARE)
@@ -187,14 +242,17 @@ def _list_fields_with_answer(design: Design, answer: Answer) -> set[str]:
         return fields | {decision.path} if is_field(decision.path) else fields
     name = find_node_group(design, answer.pool).name
     if decision.id == "pool-name":
-        counts = (count for count in COUNT_FIELDS if format_group_path(name, count) in fields)
-        return fields | {NODE_GROUPS, *(format_group_path(answer.value, c) for c in counts)}
-    return fields | {format_group_path(name, decision.path.rpartition("[].")[2])}
+        # The given counts of a renamed group stay given under its new name.
+        given_counts = [count for count in COUNT_FIELDS if format_group_path(name, count) in fields]
+        fields.update(format_group_path(answer.value, count) for count in given_counts)
+        return fields | {NODE_GROUPS}
+    return fields | {format_group_path(name, _get_group_field(decision))}
 
 
 def _list_overridden_fields(
     before: Design, after: Design, fields: Collection[str], answer: Answer
 ) -> set[str]:
+    """Return the fields that the answer changed as a side effect, or that EKS now decides."""
     overridden = set()
     for path in filter(is_field, fields):
         if path != answer.decision.path and paths.get(before, path) != paths.get(after, path):
@@ -204,29 +262,32 @@ def _list_overridden_fields(
     return overridden
 
 
-def _remove_excluded_answers(given: Given, before: Design, path: str, catalog: Catalog) -> Given:
-    """Remove the earlier answers that cannot hold beside the one for ``path``."""
-    start = build_starting_design(given, catalog, first=path)
+def _remove_excluded_answers(
+    given: Given, before: Design, answered_path: str, catalog: Catalog
+) -> Given:
+    """Return ``given`` without the earlier answers that conflict with the new one."""
+    start = build_starting_design(given, catalog, winning_field=answered_path)
     excluded = set(start.excluded)
-    for other, value in given.values.items():
-        question = decisions.find_decision_by_path(other)
+    for earlier_path, value in given.values.items():
+        question = decisions.find_decision_by_path(earlier_path)
         if question is None or not is_answer_usable(question, value, before):
             continue
-        is_reset = paths.get_plain(given.design, other) != value
+        is_reset = paths.get_plain(given.design, earlier_path) != value
         if is_reset and not is_answer_usable(question, value, start.design):
-            excluded.add(other)
-        if other not in CONTROL_PLANE_FIELDS and not is_option_possible(
-            question, value, start.design
-        ):
-            excluded.add(other)
-    excluded.discard(path)
+            excluded.add(earlier_path)
+        if earlier_path in CONTROL_PLANE_FIELDS:
+            continue  # build_starting_design has checked these
+        if not is_option_possible(question, value, start.design):
+            excluded.add(earlier_path)
+    excluded.discard(answered_path)
     if not excluded:
         return given
-    # What must stay with the node groups or a running cluster takes the value that the answer left.
-    implied = read_given(given.design, given.fields - excluded).values
+    # A running cluster or given node groups can still hold a field that is no longer given.
+    # Such a field takes the value that it has after the new answer.
+    held_values = read_given(given.design, given.fields - excluded).values
+    still_held = {field: held_values[field] for field in excluded if field in held_values}
     remaining = given.remove(excluded)
-    kept = {**{p: implied[p] for p in excluded if p in implied}, **remaining.values}
-    return replace(remaining, values=kept)
+    return replace(remaining, values={**still_held, **remaining.values})
 
 
 def record_new_needs(before: Design, after: Design) -> Design:

@@ -1,4 +1,7 @@
-"""Reads the field changes of a fix or a saving as the answers that a user would give."""
+"""Converts the field changes of a fix or a saving to the answer that a user would give.
+
+A fix then leads to the same design as choosing that option in the wizard.
+"""
 
 from __future__ import annotations
 
@@ -21,42 +24,58 @@ _COUNT_SUFFIXES: Final = tuple(f"].{field}" for field in COUNT_FIELDS)
 
 
 def convert_to_answers(design: Design, changes: Changes) -> list[Answer | Changes]:
-    """Return the answer that makes ``changes``, with the rest of them; else ``changes`` alone.
+    """Return the steps of an edit that makes ``changes``.
 
-    Raises ``DesignError`` if the changes are invalid.
+    If one answer makes them, apart from node counts, it is the first step. ``changes`` are always
+    the last step, which makes whatever is still missing.
+
+    Raises:
+        DesignError: The changes are invalid.
     """
     changed = apply_changes(design, changes)
     changes = name_groups(design, changes)
-    count, zones = count_node_zones(changed), list(changed.placement.zones)
-    if count != count_node_zones(design) and zones == choose_zones(design, count):
-        return [Answer(decisions.ZONE_COUNT, count), changes]
-    for answer in _iter_candidates(design, changes):
-        with suppress(AdvisorError):  # it needs another of the changes
+    zone_count = count_node_zones(changed)
+    zones = list(changed.placement.zones)
+    if zone_count != count_node_zones(design) and zones == choose_zones(design, zone_count):
+        return [Answer(decisions.ZONE_COUNT, zone_count), changes]
+    for answer in _iter_possible_answers(design, changes):
+        with suppress(AdvisorError):  # the answer is invalid without the other changes
             patch = decisions.build_answer_patch(answer.decision, answer.value, design, answer.pool)
-            unmade = list_open_changes(apply_changes(design, patch), changes)
-            if all(map(is_count, unmade)):
+            remaining_changes = list_remaining_changes(apply_changes(design, patch), changes)
+            if all(map(is_count, remaining_changes)):
                 return [answer, changes]
     return [changes]
 
 
-def _iter_candidates(design: Design, changes: Changes) -> Iterator[Answer]:
+def _iter_possible_answers(design: Design, changes: Changes) -> Iterator[Answer]:
+    """Yield each change that is a new, possible answer to a question, except node counts."""
     for path, value in changes.items():
         question = decisions.find_decision_by_path(path)
         if question is None or is_count(path) or not (question.pool or is_field(path)):
             continue
-        answer = Answer(question, value, str(paths.parse(path)[2]) if question.pool else None)
+        group = None
+        if question.pool:
+            group = str(paths.parse(path)[2])  # the NAME in nodes.pools[NAME].field
+        answer = Answer(question, value, group)
         is_asked = decisions.applies_to(question, design, answer.pool)
-        if is_asked and not answer.holds_in(design) and is_option_possible(question, value, design):
+        if (
+            is_asked
+            and not answer.is_set_in(design)
+            and is_option_possible(question, value, design)
+        ):
             yield answer
 
 
 def name_groups(design: Design, changes: Changes) -> Changes:
-    """Return ``changes`` with each node group by name, because an answer can reorder them."""
+    """Return ``changes`` with names for node group indexes, which an answer can reorder."""
     return {_name_group(design, path): value for path, value in changes.items()}
 
 
 def _name_group(design: Design, path: str) -> str:
-    """A path reads a numeric name as a position."""
+    """Replace the node group's index in ``path`` with its name.
+
+    A name of only digits is not used, because it would be read as an index.
+    """
     for index, pool in enumerate(design.nodes.pools):
         prefix = f"{NODE_GROUPS}[{index}]."
         if path.startswith(prefix) and not pool.name.isdecimal():
@@ -64,20 +83,24 @@ def _name_group(design: Design, path: str) -> str:
     return path
 
 
-def list_open_changes(design: Design, changes: Changes) -> Changes:
-    """Return the changes that an answer has left to make. Counts follow it, unless they are set."""
-    left = {}
+def list_remaining_changes(design: Design, changes: Changes) -> Changes:
+    """Return those of ``changes`` that ``design`` still lacks after an answer.
+
+    Node counts are left out, because the answer resizes the nodes, unless the user gave the counts.
+    """
+    remaining = {}
     for path, value in changes.items():
         with suppress(NotFoundError):  # the answer has replaced that node group
-            follows = is_count(path) and not _has_given_count(design, path)
-            if not follows and paths.get_plain(design, path) != value:
-                left[path] = value
-    return left
+            is_derived_count = is_count(path) and not _has_given_count(design, path)
+            if not is_derived_count and paths.get_plain(design, path) != value:
+                remaining[path] = value
+    return remaining
 
 
 def _has_given_count(design: Design, path: str) -> bool:
-    group = path.rpartition("].")[0]
-    return any(group + suffix in design.origin.given for suffix in _COUNT_SUFFIXES)
+    """Return whether the user gave any count of the node group that ``path`` belongs to."""
+    group_prefix = path.rpartition("].")[0]
+    return any(group_prefix + suffix in design.origin.given for suffix in _COUNT_SUFFIXES)
 
 
 def is_count(path: str) -> bool:
@@ -91,15 +114,18 @@ def sets_only_counts(changes: Changes) -> bool:
 
 
 def has_counts(design: Design, counts: Changes, before: Design) -> bool:
-    """Return whether ``design`` has gone at least as far from ``before`` as ``counts`` ask."""
-    if _list_types(design) != _list_types(before):
-        return True  # the design was out of date, and the counts are those of other nodes
+    """Return whether the node groups grew or shrank from ``before`` as far as ``counts`` ask."""
+    if _list_group_types(design) != _list_group_types(before):
+        return True  # the counts were meant for other instance types, so they no longer apply
     for path, wanted in counts.items():
-        old, new = paths.get(before, path), paths.get(design, path)
-        if (wanted > old and new < wanted) or (wanted < old and new > wanted):
+        old_count, new_count = paths.get(before, path), paths.get(design, path)
+        grew_too_little = wanted > old_count and new_count < wanted
+        shrank_too_little = wanted < old_count and new_count > wanted
+        if grew_too_little or shrank_too_little:
             return False
     return True
 
 
-def _list_types(design: Design) -> list[tuple[str, str]]:
+def _list_group_types(design: Design) -> list[tuple[str, str]]:
+    """Return the name and the first instance type of each node group."""
     return [(pool.name, pool.instance_types[0]) for pool in design.nodes.pools]

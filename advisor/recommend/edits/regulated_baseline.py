@@ -1,4 +1,8 @@
-"""What a design would be without its regulated baseline, and so what that adds to its cost."""
+"""Removes the regulated baseline from a design, and estimates what the baseline costs.
+
+The regulated baseline is the set of security settings, such as AWS WAF, that a design gets once it
+names any compliance framework.
+"""
 
 from __future__ import annotations
 
@@ -38,59 +42,85 @@ _LOAD_BALANCER: Final = "load_balancing.kind"
 _WAF_ENDPOINT: Final = "wafv2"
 """Without internet egress, the controller needs this VPC endpoint to attach the web ACL."""
 _DECIDING_FIELDS: Final = ("goals.environment", "goals.network_access", MANAGED)
-"""What the defaults of the regulated settings depend on."""
+"""The fields that the defaults of the baseline's settings depend on."""
 
 
 def list_unregulated_settings(design: Design, catalog: Catalog) -> dict[str, Value]:
-    """Return the settings that the design has only for its regulated baseline, at their defaults.
+    """Return the changes that reset the baseline's settings to their defaults.
 
-    A derived design keeps its given answers. Any other does not say why it has a setting.
+    A derived design keeps the settings that the user gave. Other designs do not record why they
+    have a setting, so it is attributed to the baseline.
     """
-    if has_derived_architecture(design):
-        given = read_given(design, list_given_fields(design) - {FRAMEWORKS_FIELD})
-    else:
-        # The presets for production have GuardDuty without a framework.
-        own = {"security.runtime_monitoring": design.security.runtime_monitoring}
-        given = Given(Design(name=design.name), frozenset()).add(own)
-    given = given.add({path: paths.get_plain(design, path) for path in _DECIDING_FIELDS})
-    plain = build_starting_design(given, catalog).design
-    missed = _list_pending_fields(design)
-    settings = {path: paths.get_plain(plain, path) for path in _list_pending_fields(plain) - missed}
+    defaults = _build_unregulated_defaults(design, catalog)
+    baseline_fields = _list_fields_below_baseline(defaults) - _list_fields_below_baseline(design)
+    settings = {path: paths.get_plain(defaults, path) for path in baseline_fields}
     endpoints = design.network.endpoints
-    if WAF_FIELD in settings and _WAF_ENDPOINT in set(endpoints) - set(plain.network.endpoints):
+    added_endpoints = set(endpoints) - set(defaults.network.endpoints)
+    if WAF_FIELD in settings and _WAF_ENDPOINT in added_endpoints:
         settings["network.endpoints"] = [name for name in endpoints if name != _WAF_ENDPOINT]
     return settings
 
 
-def _list_pending_fields(design: Design) -> set[str]:
+def _build_unregulated_defaults(design: Design, catalog: Catalog) -> Design:
+    """Return a design with the settings that ``design`` would start with without a framework."""
+    if has_derived_architecture(design):
+        given = read_given(design, list_given_fields(design) - {FRAMEWORKS_FIELD})
+    else:
+        # Leave GuardDuty as it is, because the production presets have it without a framework.
+        guardduty = {"security.runtime_monitoring": design.security.runtime_monitoring}
+        given = Given(Design(name=design.name), fields=frozenset()).add(guardduty)
+    given = given.add({path: paths.get_plain(design, path) for path in _DECIDING_FIELDS})
+    return build_starting_design(given, catalog).design
+
+
+def _list_fields_below_baseline(design: Design) -> set[str]:
     """Return the fields that the regulated baseline would change."""
     patch = build_regulated_patch(design)
-    return {p for p, value in patch.items() if is_field(p) and paths.get_plain(design, p) != value}
+    return {
+        path
+        for path, value in patch.items()
+        if is_field(path) and paths.get_plain(design, path) != value
+    }
 
 
-def follow_frameworks(before: Design, after: Design, answer: Answer, catalog: Catalog) -> Design:
-    """Complete an answer about the frameworks in a design that is not derived again.
+def update_baseline_answers(
+    before: Design, after: Design, answer: Answer, catalog: Catalog
+) -> Design:
+    """Update the other answers after the compliance frameworks were changed in place.
 
-    Adding the first sets aside the answers that it overrides. Removing the last brings them back,
-    and resets what was derived from it.
+    Adding the first framework sets aside the answers that the baseline overrides. Removing the last
+    one resets the baseline's settings and restores those answers.
     """
-    if after.goals.compliance or not before.goals.compliance:
+    removes_last_framework = before.goals.compliance and not after.goals.compliance
+    if not removes_last_framework:
         return set_answers_aside(before, after, answer, catalog)
-    given, entries = list_given_fields(after), dict(after.origin.set_aside)
-    displaced = entries.pop(FRAMEWORKS_FIELD, SetAside()).values
-    restored = {p: value for p, value in displaced.items() if is_field(p) and p not in given}
-    plain = paths.replace(after, list_unregulated_settings(before, catalog))
+    given_fields = list_given_fields(after)
+    set_aside = dict(after.origin.set_aside)
+    displaced = set_aside.pop(FRAMEWORKS_FIELD, SetAside()).values
+    restored_answers = {
+        path: value
+        for path, value in displaced.items()
+        if is_field(path) and path not in given_fields
+    }
+    unregulated = paths.replace(after, list_unregulated_settings(before, catalog))
     try:
-        plain = apply_changes(plain, restored)
-    except AdvisorError:  # the file was edited
-        restored = {}
-    return record_given_fields(update_origin(plain, set_aside=entries), given.union(restored))
+        unregulated = apply_changes(unregulated, restored_answers)
+    except AdvisorError:  # the old answers no longer suit the design
+        restored_answers = {}
+    unregulated = update_origin(unregulated, set_aside=set_aside)
+    return record_given_fields(unregulated, given_fields.union(restored_answers))
 
 
 def _remove_second_zone(design: Design) -> Design:
-    """Return a design that had its ALB and second AZ only for the WAF, with an NLB in one AZ."""
-    is_free = has_derived_architecture(design) and is_derived(design, "placement.zones")
-    if not is_free or cluster_exists(design) or next(choose_zone_count(design)).value != 1:
+    """Move a design to one AZ and an NLB, if only AWS WAF made it use more.
+
+    AWS WAF needs an ALB, and an ALB needs two AZs.
+    """
+    has_derived_zones = has_derived_architecture(design) and is_derived(design, "placement.zones")
+    if not has_derived_zones or cluster_exists(design):
+        return design
+    recommended_zone_count = next(choose_zone_count(design)).value
+    if recommended_zone_count != 1:
         return design
     if design.load_balancing.kind is LoadBalancerKind.ALB:
         if not is_derived(design, _LOAD_BALANCER):
@@ -111,12 +141,14 @@ def estimate_regulated_cost(evaluation: Evaluation) -> Decimal | None:
         return None
     catalog = apply_cost_assumptions(evaluation.scenarios.catalog, design.assumptions.cost)
 
-    def price(priced: Design) -> Bill:
-        resources = plan.build(priced, catalog).resources
+    def estimate_cost(variant: Design) -> Bill:
+        resources = plan.build(variant, catalog).resources
         prices = catalog.book(design.placement.region)
         return bill(resources, prices, catalog, evaluation.today, design.kubernetes.version)
 
-    regulated = price(design)
+    with_baseline = estimate_cost(design)
     unregulated = paths.replace(design, list_unregulated_settings(design, catalog))
-    plain = price(_remove_second_zone(unregulated))
-    return regulated.total - plain.total if regulated.omits_same_items(plain) else None
+    without_baseline = estimate_cost(_remove_second_zone(unregulated))
+    if not with_baseline.omits_same_items(without_baseline):
+        return None
+    return with_baseline.total - without_baseline.total

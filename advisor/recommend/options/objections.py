@@ -128,6 +128,6 @@ def _find_undone_answer(
         return None
     for answer in context.answers.values():
         is_other = answer.decision.path != decision.path and not answer.decision.pool
-        if is_other and answer.holds_in(before) and not answer.holds_in(after):
+        if is_other and answer.is_set_in(before) and not answer.is_set_in(after):
             return answer
     return None

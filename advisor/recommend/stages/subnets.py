@@ -1,7 +1,7 @@
 """Makes the nodes and pods fit the VPC: by dividing it differently, and then with pod subnets.
 
 IPv6 is not chosen for a shortage, since it changes how applications work. Cilium in ENI mode has no
-pod subnets, so the deriver falls back to its overlay.
+pod subnets, so the derivation falls back to its overlay.
 """
 
 from __future__ import annotations

@@ -7,7 +7,7 @@ from advisor.actions.context import Context
 from advisor.catalog import bundled
 from advisor.model import paths
 from advisor.recommend.answers.applying import get_question
-from advisor.session import Session
+from advisor.session import EditedQuestion, Session
 
 CURRENT_PRESETS = [name for name in presets.names() if not name[0].isdigit()]
 
@@ -52,3 +52,9 @@ def reopen(design, *, keeps_answers=True):
 @cache
 def _recommend(**needs):
     return api.propose(get_context(), **{"region": "us-east-1"} | needs).recommended
+
+
+def hand_back(session, decision, pool=None):
+    """Let an answer follow the recommendation again, in the two steps that the wizard takes."""
+    edit = session.prepare_hand_back(decision, pool)
+    return session.commit(edit, decision.title, EditedQuestion(decision.id, pool))

@@ -118,7 +118,7 @@ def steps(monkeypatch):
     },
 )
 def test_steps_of_an_answer(steps, design, answer, run, expected):
-    assert answer.holds_in(start(run).apply(design, *answer))
+    assert answer.is_set_in(start(run).apply(design, *answer))
     assert steps == expected.split()
 
 

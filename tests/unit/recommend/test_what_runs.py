@@ -25,7 +25,7 @@ from advisor.model.design import Workload
 from advisor.model.queries.workload_kinds import classify_shape, is_harmed_by_spot, read_kinds
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.sections.shapes import PodShape
-from advisor.recommend.derivation.deriver import prefers_spot
+from advisor.recommend.derivation.draft_search import prefers_spot
 from advisor.recommend.ranking.demand import Demand, classify_demand
 from advisor.report.search.proposal_notes import _iter_node_group_notes
 from tests.support.node_pools import collect

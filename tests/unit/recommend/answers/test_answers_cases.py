@@ -101,7 +101,7 @@ SIZED = AnswerContext(sized_groups=WORKERS)
 )
 def test_when_the_nodes_are_counted(answer, run, resize, maximum):
     after = apply(eks(), answer, run, resize=resize)
-    assert (answer.holds_in(after), after.nodes.pools[0].max) == (True, maximum)
+    assert (answer.is_set_in(after), after.nodes.pools[0].max) == (True, maximum)
 
 
 def test_other_groups_do_not_make_up_for_a_sized_one():

@@ -11,7 +11,7 @@ from advisor.recommend.concessions import (
     list_concessions,
 )
 from advisor.recommend.derivation import budget
-from advisor.recommend.derivation.deriver import has_heavy_egress, prefers_spot
+from advisor.recommend.derivation.draft_search import has_heavy_egress, prefers_spot
 from advisor.recommend.derivation_result import Derivation
 from advisor.recommend.edit_result import Edit
 from advisor.recommend.proposals import budget_offers

@@ -211,10 +211,12 @@ def test_an_endpoint_that_was_missing_stays_missing():
     assert apply_patch(isolated, patch, keep=()).network.endpoints == ("s3",)
 
 
-def build(given, *, is_new=True, choices=None, **overrides):
+def build(given, *, from_scratch=True, choices=None, **overrides):
     chosen = {question: Choice(value, "why") for question, value in (choices or {}).items()}
     context = get_derivation_context()
-    return DraftBuilder(given, Overrides(chosen, **overrides), context, is_new=is_new).build()
+    return DraftBuilder(
+        given, Overrides(chosen, **overrides), context, from_scratch=from_scratch
+    ).build()
 
 
 SMALL_DISKS = {"control_plane.root.size_gib": 40, "nodes.pools[0].root.size_gib": 48}
@@ -446,7 +448,7 @@ def test_no_fix_undoes_a_stage_an_answer_or_a_concession(fixes):
 
 
 @named_cases(
-    "is_new, holds_groups, known",
+    "from_scratch, holds_groups, known",
     {
         "a new design": (True, False, [False]),
         "a new design with its own node groups": (True, True, [False]),
@@ -454,21 +456,22 @@ def test_no_fix_undoes_a_stage_an_answer_or_a_concession(fixes):
         "a stored design with its own node groups gets no fix": (False, True, []),
     },
 )
-def test_which_designs_get_automatic_fixes(request, is_new, holds_groups, known):
+def test_which_designs_get_automatic_fixes(request, from_scratch, holds_groups, known):
     design = derived(then={NAT: "single"})
     fixes = request.getfixturevalue("fixes")  # the shared design needs the real fixes
     given = replace(read_given(design, ["workload.pods", NAT]), holds_groups=holds_groups)
-    build(given, is_new=is_new)
+    build(given, from_scratch=from_scratch)
     assert ["NET-021" in rules for rules, _ in fixes] == known
 
 
 @named_cases(
-    "is_new, expected", {"a new design": (True, "m6a.large"), "a stored one": (False, "m6i.large")}
+    "from_scratch, expected",
+    {"a new design": (True, "m6a.large"), "a stored one": (False, "m6i.large")},
 )
-def test_only_a_new_design_gets_cheaper_control_plane_instances(is_new, expected):
+def test_only_a_new_design_gets_cheaper_control_plane_instances(from_scratch, expected):
     design = derived({TOOL: "kops"}, then={"control_plane.instance_type": "m6i.large"})
     given = read_given(design, ["workload.pods", TOOL, MANAGED])
-    assert build(given, is_new=is_new).design.control_plane.instance_type == expected
+    assert build(given, from_scratch=from_scratch).design.control_plane.instance_type == expected
 
 
 FLOW_LOGS = {"network.flow_logs": True}

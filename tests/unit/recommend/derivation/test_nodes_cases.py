@@ -96,7 +96,7 @@ def size(design, request=None, given=None):
 )
 def test_spot_share(sizer, share, must_pay, shares, saves, percent):
     sizer.shares, sizer.saves = shares, saves
-    assert size(eks(), NodeRequest(share, spot_must_pay=must_pay)).spot_percent == percent
+    assert size(eks(), NodeRequest(share, spot_only_if_cheaper=must_pay)).spot_percent == percent
     assert sizer.calls[-1].rule[0] is bool(percent)  # Spot prices decide only the type of Spot
 
 

@@ -20,7 +20,11 @@ from advisor.recommend.derivation_result import Derivation
 from advisor.recommend.edits import edit as edit_module
 from advisor.recommend.edits.answered_fields import read_given_with_changes
 from advisor.recommend.edits.edit import edit
-from advisor.recommend.edits.fix_answers import convert_to_answers, has_counts, list_open_changes
+from advisor.recommend.edits.fix_answers import (
+    convert_to_answers,
+    has_counts,
+    list_remaining_changes,
+)
 from tests.support.tables import PUBLIC_NODES, A, B, named_cases, sizes, workers
 from tests.unit.recommend.records import (
     BUDGET,
@@ -85,7 +89,12 @@ def fitted(usd, *changes):
         "the budget changed in the file": (fitted(700), [], {}, "fit_budget"),
         "on request": (fitted(900), [], {"release": [Holder.BUDGET]}, "fit_budget"),
         "a running cluster": (fitted(900, EXISTS), [ask("budget", 800)], {}, "derive_design"),
-        "a plain answer": (fitted(900), [ask("budget", 800)], {"run": AnswerContext()}, ""),
+        "a plain answer": (
+            fitted(900),
+            [ask("budget", 800)],
+            {"answer_context": AnswerContext()},
+            "",
+        ),
         "a preset": (eks(), [], {}, ""),
         "an answer that leaves nothing of its fix": (
             fitted(900),
@@ -104,9 +113,11 @@ def test_a_running_cluster_returns_to_the_answer_that_it_had(calls):
     before, context, two = mark(eks(EXISTS)), get_derivation_context(), ask("zone-count", 2)
     after = edit(before, [two], context).design
     run = record_answer(KEEPS, two, before, after)
-    assert edit(after, [ask("zone-count", 3)], context, run=run).design == mark(before, ZONES)
+    assert edit(after, [ask("zone-count", 3)], context, answer_context=run).design == mark(
+        before, ZONES
+    )
     edited = paths.replace(after, {"title": "Shop"})
-    assert edit(edited, [ask("zone-count", 3)], context, run=run).design.title == "Shop"
+    assert edit(edited, [ask("zone-count", 3)], context, answer_context=run).design.title == "Shop"
 
 
 @named_cases(
@@ -140,7 +151,7 @@ def test_the_answer_of_a_fix(changes, answer):
     },
 )
 def test_what_an_answer_leaves_of_a_fix(given, changes, is_left):
-    assert list_open_changes(mark(eks(), *given), changes) == (changes if is_left else {})
+    assert list_remaining_changes(mark(eks(), *given), changes) == (changes if is_left else {})
 
 
 def test_the_counts_of_a_fix_stay_derived():

@@ -3,6 +3,7 @@
 import pytest
 
 from advisor.recommend.answers.applying import get_question
+from tests.unit.recommend.sessions import hand_back
 from tests.unit.recommend.test_zones_and_traffic import open_design, recommend
 
 pytestmark = pytest.mark.long
@@ -32,9 +33,9 @@ def test_handing_back_the_only_answer_restores_the_design(question, value, pool)
     session, decision = open_design(original), get_question(question)
     session.answer(decision, value, pool)
     answered = session.design
-    assert session.hand_back(decision, pool)
+    assert hand_back(session, decision, pool)
     assert session.design == original
-    assert not session.hand_back(decision, pool)
+    assert not hand_back(session, decision, pool)
     session.undo()
     assert session.design == answered
 
@@ -42,6 +43,6 @@ def test_handing_back_the_only_answer_restores_the_design(question, value, pool)
 def test_handing_back_external_etcd_keeps_the_control_plane_self_managed():
     session, topology = open_design(recommend()), get_question("etcd-topology")
     session.answer(topology, "dedicated")
-    session.hand_back(topology)
+    hand_back(session, topology)
     assert session.design.etcd.topology == "stacked"
     assert session.is_derived(topology)

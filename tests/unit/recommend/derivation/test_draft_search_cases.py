@@ -7,8 +7,8 @@ import pytest
 from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.recommend.concessions import MOST_SPOT, Adjustment
 from advisor.recommend.derivation import derive as derive_module
-from advisor.recommend.derivation.deriver import Deriver, has_faults, is_as_sound
 from advisor.recommend.derivation.draft import Draft, Overrides
+from advisor.recommend.derivation.draft_search import DraftSearch, has_faults, is_as_sound
 from advisor.recommend.stages import Choice
 from advisor.sizing.unschedulable import UnschedulableWorkloadError
 from tests.support.tables import EXISTING_SUBNETS, named_cases
@@ -40,15 +40,15 @@ def draft(usd=1000, design=None, choices=None, **stated):
     return Draft(evaluation.design, evaluation, choices or {}, Overrides())
 
 
-class StatedDeriver(Deriver):
+class StatedSearch(DraftSearch):
     """Takes each draft from a function of the overrides. None cannot run the workload."""
 
-    def __init__(self, build, given=None, *, is_new=True, spot_share=None):
+    def __init__(self, build, given=None, *, from_scratch=True, spot_share=None):
         context = get_derivation_context()
-        super().__init__(given or give(), context, is_new=is_new, spot_share=spot_share)
+        super().__init__(given or give(), context, from_scratch=from_scratch, spot_share=spot_share)
         self.build, self.built = build, []
 
-    def _build(self, overrides):
+    def _build_draft(self, overrides):
         self.built.append(overrides)
         result = self.build(overrides)
         if result is None:
@@ -115,7 +115,7 @@ def test_a_gateway_in_each_az_as_a_saving(changes, per_zone, is_taken):
     def build(overrides):
         return per_zone and draft(**per_zone) if overrides.choices else draft(1000, eks(changes))
 
-    ideal = StatedDeriver(build).build_ideal()
+    ideal = StatedSearch(build).find_best_draft()
     assert list_answers(ideal.overrides) == ({"nat": "per-zone"} if is_taken else {})
 
 
@@ -135,11 +135,11 @@ def test_a_gateway_in_each_az_as_a_saving(changes, per_zone, is_taken):
 )
 def test_spot_without_a_budget(changes, options, with_spot, share):
     def build(overrides):
-        if not overrides.spot_must_pay:
+        if not overrides.spot_only_if_cheaper:
             return draft(1000, eks(changes))
         return None if with_spot is None else draft(**{"design": eks(SPOT)} | with_spot)
 
-    assert StatedDeriver(build, **options).build_ideal().overrides.spot_share == share
+    assert StatedSearch(build, **options).find_best_draft().overrides.spot_share == share
 
 
 FRAGILE = TWO_ZONES | {NAT: "single", "control_plane.count": 1}
@@ -170,28 +170,28 @@ def test_only_the_repair_that_helps_is_kept(design, remedy):
         is_repaired = remedy.items() <= list_answers(overrides).items()
         return draft(1000, design, zone="unaffected" if is_repaired else "down")
 
-    deriver = StatedDeriver(build)
-    overrides = deriver.build_ideal().overrides
+    search = StatedSearch(build)
+    overrides = search.find_best_draft().overrides
     assert list_answers(overrides) == remedy
-    assert deriver.built[-1] == overrides
+    assert search.built[-1] == overrides
     reasons = {choice.reason for choice in overrides.choices.values()}
     assert reasons == {'Otherwise, the design misses your goal "AZ down".'}
 
 
 @named_cases(
-    "is_new, reasons",
+    "from_scratch, reasons",
     {
         "a new design": (True, ['Otherwise, the design has the error "Title of NET-901".']),
         "a stored design keeps its node groups": (False, []),
     },
 )
-def test_another_autoscaler_as_a_repair(is_new, reasons):
+def test_another_autoscaler_as_a_repair(from_scratch, reasons):
     def build(overrides):
         if "cross-zone" in overrides.choices:
             return None
         return draft(fired=[] if "autoscaler" in overrides.choices else [WARNING, ERROR])
 
-    choices = StatedDeriver(build, is_new=is_new).build_ideal().overrides.choices
+    choices = StatedSearch(build, from_scratch=from_scratch).find_best_draft().overrides.choices
     assert [choice.reason for choice in choices.values()] == reasons
 
 
@@ -210,7 +210,7 @@ def run_only_on(*engines):
     },
 )
 def test_the_platform_that_can_run_the_workload(engines, chosen):
-    ideal = StatedDeriver(run_only_on(*engines)).build_ideal()
+    ideal = StatedSearch(run_only_on(*engines)).find_best_draft()
     assert list_answers(ideal.overrides).get("autoscaler") == chosen
 
 
@@ -223,7 +223,7 @@ def test_the_platform_that_can_run_the_workload(engines, chosen):
     },
 )
 def test_the_reason_for_the_platform_that_can_run_the_workload(engine, start):
-    ideal = StatedDeriver(run_only_on(engine)).build_ideal()
+    ideal = StatedSearch(run_only_on(engine)).find_best_draft()
     assert ideal.overrides.choices["autoscaler"].reason.startswith(start)
 
 
@@ -233,7 +233,7 @@ def test_the_reason_for_the_platform_that_can_run_the_workload(engine, start):
 )
 def test_a_workload_without_a_platform_is_rejected(engines, answers):
     with pytest.raises(UnschedulableWorkloadError):
-        StatedDeriver(run_only_on(*engines), give(answers)).build_ideal()
+        StatedSearch(run_only_on(*engines), give(answers)).find_best_draft()
 
 
 @named_cases(
@@ -249,8 +249,8 @@ def test_a_workload_without_a_platform_is_rejected(engines, answers):
 )
 def test_external_etcd(topology, answers, can_run, is_moved):
     first = draft(1000, kops(), {"etcd-topology": Choice(topology, "")} if topology else {})
-    deriver = StatedDeriver(lambda o: first if can_run or not o.choices else None, give(answers))
-    assert bool(deriver.build_ideal().overrides.choices) is is_moved
+    search = StatedSearch(lambda o: first if can_run or not o.choices else None, give(answers))
+    assert bool(search.find_best_draft().overrides.choices) is is_moved
 
 
 GATEWAY = Adjustment({"nat": "single"}, accepted_rules=frozenset({"NET-021"}))
@@ -298,10 +298,10 @@ HELD = {"given": replace(give(), held=frozenset({HELD_TYPES}))}
     },
 )
 def test_adjustments(design, options, adjustment, overrides):
-    base, deriver = draft(1000, design), StatedDeriver(lambda _: draft(), **options)
+    base, search = draft(1000, design), StatedSearch(lambda _: draft(), **options)
     for _ in range(2):
-        adjusted = deriver.adjust(base, adjustment, "why")
-    assert deriver.built == ([overrides] if overrides else [])
+        adjusted = search.adjust_draft(base, adjustment, "why")
+    assert search.built == ([overrides] if overrides else [])
     assert (adjusted is base) is (overrides is None)
 
 
@@ -317,9 +317,9 @@ def test_spot_share_to_plan_for(monkeypatch, fields, answers, share):
     given, seen = replace(give(), design=eks(SPOT), fields=frozenset(fields)).add(answers), []
 
     def start(given, _, **options):
-        return StatedDeriver(lambda o: seen.append(o.spot_share) or draft(), given, **options)
+        return StatedSearch(lambda o: seen.append(o.spot_share) or draft(), given, **options)
 
-    monkeypatch.setattr(derive_module, "Deriver", start)
+    monkeypatch.setattr(derive_module, "DraftSearch", start)
     derive_module.derive_design(given, get_derivation_context())
     assert seen == [share]
 
@@ -337,6 +337,6 @@ def test_spot_share_to_plan_for(monkeypatch, fields, answers, share):
 )
 def test_whether_a_conceded_control_plane_applies(answers, leaves_eks):
     given = give(DEVELOPMENT, answers).record(conceded=("small-control-plane",))
-    overrides = StatedDeriver(lambda _: draft(), given).build_ideal().overrides
+    overrides = StatedSearch(lambda _: draft(), given).find_best_draft().overrides
     assert list_answers(overrides) == ({"control-plane": False} if leaves_eks else {})
     assert bool(overrides.settings) is leaves_eks
