@@ -33,11 +33,13 @@ class _Switch(NamedTuple):
     on: str | bool
     off: str | bool
     required_field: str = ""
-    """A field without a default that nothing else needs."""
+    """The field that the user must fill in only for this add-on, such as its bucket."""
 
 
 _BACKUPS: Final = "backup-provider"
-"""Either answer also turns backups on, so the row is there even if the question is not asked."""
+"""The one question whose row is shown even if it is not asked, since an answer turns backups on."""
+_REPLACEABLE_ANSWERS: Final = ("none", "kubernetes", "velero")
+"""The answers that a tick may replace. Others, such as a vendor's agent, hide its row."""
 _SWITCHES: Final = (
     _Switch("argo-cd", "Argo CD", "GitOps", "gitops", "argo-cd", TEAM, "platform.git_url"),
     _Switch("flux", "Flux", "GitOps", "gitops", "flux", TEAM, "platform.git_url"),
@@ -81,23 +83,22 @@ def build_addon_checklist(design: Design, catalog: Catalog, target: str = "") ->
     """Return what the export of ``design`` installs. Each question has at most one optional row."""
     design = clear_stand_ins(design, list_essential_fields(design, target))
     installation = resolve(design, catalog, infer_target(design))
-    installed = {
+    remaining_titles = {
         addon.name: addon.title
         for addon in installation.addons
         if not (addon.unsupported or addon.is_manual)
     }
-    optional: dict[str, OptionalAddon] = {}
+    rows_by_question: dict[str, OptionalAddon] = {}
     for switch in _SWITCHES:
         decision = decisions.find_decision_by_id(switch.decision_id)
         assert decision is not None, switch.decision_id
         if decision.id != _BACKUPS and not decisions.is_offered(decision, design):
             continue
-        is_installed = installed.pop(switch.addon, None) is not None
-        # Any other answer, such as a vendor's agent, must not be replaced by a tick.
-        is_off = paths.get(design, decision.path) in (switch.off, "none", "kubernetes", "velero")
-        if is_installed or (is_off and decision.id not in optional):
+        is_installed = remaining_titles.pop(switch.addon, None) is not None
+        is_off = paths.get(design, decision.path) in (switch.off, *_REPLACEABLE_ANSWERS)
+        if is_installed or (is_off and decision.id not in rows_by_question):
             answer = switch.off if is_installed else switch.on
-            optional[decision.id] = OptionalAddon(
+            rows_by_question[decision.id] = OptionalAddon(
                 switch.title,
                 switch.purpose,
                 is_installed,
@@ -106,7 +107,7 @@ def build_addon_checklist(design: Design, catalog: Catalog, target: str = "") ->
                 switch.required_field,
                 decisions.explain(decision.describe_for(design), design, catalog),
             )
-    return AddonChecklist(tuple(optional.values()), tuple(installed.values()))
+    return AddonChecklist(tuple(rows_by_question.values()), tuple(remaining_titles.values()))
 
 
 class AddonPrice(NamedTuple):
@@ -123,8 +124,10 @@ def price_addon(
     """Return the cost with the add-on minus the cost without it, whether or not it is ticked."""
     toggled = evaluate(apply_decision(current.design, addon.decision.id, addon.toggled_answer))
     ticked, unticked = (current, toggled) if addon.is_installed else (toggled, current)
-    shared = list_unpriced_choices(unticked.design)
-    unpriced = tuple(name for name in list_unpriced_choices(ticked.design) if name not in shared)
+    always_unpriced = list_unpriced_choices(unticked.design)
+    unpriced = tuple(
+        name for name in list_unpriced_choices(ticked.design) if name not in always_unpriced
+    )
     return AddonPrice(ticked.bill.total - unticked.bill.total, unpriced)
 
 

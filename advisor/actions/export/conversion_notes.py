@@ -39,7 +39,7 @@ def describe_unmodeled_settings(imported: ImportResult | None) -> str:
     names = list(dict.fromkeys(printable(name_imported_field(each), 120) for each in readings))
     if not names:
         return ""
-    rest = " k8s-advisor import -v lists them all." if names[_MAX_SETTINGS:] else ""
+    rest = " k8s-advisor import -v lists them all." if len(names) > _MAX_SETTINGS else ""
     return f"Not modeled, and so left out: {join_first(names, _MAX_SETTINGS)}.{rest}"
 
 

@@ -10,7 +10,7 @@ from functools import partial
 from io import BytesIO
 from pathlib import Path
 from stat import S_IFREG
-from typing import Final
+from typing import Final, NamedTuple
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from advisor.actions.export.conversion_notes import (
@@ -45,6 +45,7 @@ from advisor.evaluate import Evaluation
 from advisor.formats import writing
 from advisor.formats.coverage import State
 from advisor.formats.exporting.folder import list_files_with_readme
+from advisor.formats.exporting.result import copy_dated_notes
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.registry import get_reader
 from advisor.formats.writing import Export, versions
@@ -177,6 +178,7 @@ def prepare_export(
 
 
 def _export_cluster(cluster: Cluster, target: str, tool_version: str | None) -> ExportResult:
+    """Edit the imported file if it is for ``target``, and otherwise generate new files."""
     context, design = cluster.context, cluster.design
     generate = partial(
         export_and_check_design,
@@ -212,73 +214,101 @@ def export_and_check_design(
     evaluator: Callable[[Design], Evaluation],
     tool_version: str | None = None,
 ) -> ExportResult:
-    """Export and check ``design`` for ``target``, using ``tool_version`` if given.
+    """Export and check ``design`` for ``target``, using ``tool_version`` if set.
 
     Raises:
         NotFoundError: The target is unknown.
         ExportError: The target cannot express the design, or the version is not supported.
     """
     version = _select_tool_version(target, design, tool_version)
-    essentials = list_essential_fields(design, target)
+    essential_fields = list_essential_fields(design, target)
     if tool_version is not None and target in set(Tool):
         changes = {"provisioner.tool": target, "provisioner.version": version}
         design = paths.replace(design, changes)
     # The design in a folder names the tool of its files. An import names that of its source.
-    written = design if is_imported(design) else convert_to_target(design, target)
-    written = update_origin(written, location=None)  # the folder's design has no local path
+    folder_design = design if is_imported(design) else convert_to_target(design, target)
+    folder_design = update_origin(
+        folder_design, location=None
+    )  # the folder's design has no local path
 
-    def write(wanted: Design, kept: Collection[str]) -> Export:
-        selected = clear_stand_ins(wanted, (*essentials, *kept))
-        return replace(writing.export(target, selected, catalog), holds_design=True)
+    def generate_files(variant: Design, kept_selections: Collection[str]) -> Export:
+        without_assumptions = clear_stand_ins(variant, (*essential_fields, *kept_selections))
+        return replace(writing.export(target, without_assumptions, catalog), holds_design=True)
 
-    exported = write(written, ())
+    exported = generate_files(folder_design, ())
     if target == Tool.TERRAFORM and design.origin.running:
         from advisor.formats.terraform.takeover import is_takeover  # only live imports need this
 
         if is_takeover(design):  # it creates nothing that AWS could reject
-            return ExportResult(design, replace(exported, design=written), ())
-    checked = _with_target_provisioner(target, design, version)
-    evaluation = evaluator(checked)
-    expired = describe_expired_version(checked, catalog, evaluation.today)
-    guessed = describe_guessed_capacity(design, catalog)
-    estimate = join_sentences(_describe_estimate(evaluation.bill), guessed)
-    exported = replace(exported, version_warning=expired, estimate=estimate)
-    exported = _add_export_after(exported, written, write)
+            return ExportResult(design, replace(exported, design=folder_design), ())
+    target_design = _set_target_provisioner(target, design, version)
+    evaluation = evaluator(target_design)
+    version_warning = describe_expired_version(target_design, catalog, evaluation.today)
+    guessed_capacity = describe_guessed_capacity(design, catalog)
+    estimate = join_sentences(_describe_estimate(evaluation.bill), guessed_capacity)
+    exported = replace(exported, version_warning=version_warning, estimate=estimate)
+    exported = _add_export_after(exported, folder_design, generate_files)
+    errors = _classify_errors(target_design, evaluation, exported, version, evaluator)
+    return ExportResult(
+        design,
+        exported,
+        errors.blocking,
+        other_errors=errors.other,
+        guessed_capacity=guessed_capacity,
+    )
+
+
+class _ExportErrors(NamedTuple):
+    """The errors of a design, by whether they stop its export."""
+
+    blocking: tuple[Finding, ...]
+    other: tuple[Finding, ...]
+
+
+def _classify_errors(
+    design: Design,
+    evaluation: Evaluation,
+    exported: Export,
+    tool_version: str,
+    evaluator: Callable[[Design], Evaluation],
+) -> _ExportErrors:
+    """Separate what the tool or AWS rejects, or what stops the cluster, from the other errors."""
     rejected = [
         finding
         for finding in evaluation.findings.refused
-        if is_rejected_by_tool(finding.refused_by, target, version)
+        if is_rejected_by_tool(finding.refused_by, exported.target, tool_version)
     ]
-    blocking = find_startup_errors(evaluation, exported)
-    if blocking and design.origin.declared.imported:
+    startup_errors = find_startup_errors(evaluation, exported)
+    if startup_errors and design.origin.declared.imported:
         # An export is generated from the design, without the declarations of the imported files.
-        origin = checked.origin.model_copy(update={"declared": Origin().declared})
-        evaluation = evaluator(checked.model_copy(update={"origin": origin}))
-        remaining = {finding.rule for finding in find_startup_errors(evaluation, exported)}
-        blocking = [finding for finding in blocking if finding.rule in remaining]
-    rules = {finding.rule for finding in rejected}
-    refused = (*rejected, *(finding for finding in blocking if finding.rule not in rules))
-    named = {*PLACEHOLDER_RULES, *CORRECTED_BY_EXPORTS, *(finding.rule for finding in refused)}
-    errors = (f for f in evaluation.findings.fired if f.severity is Severity.ERROR)
-    others = tuple(finding for finding in errors if finding.rule not in named)
-    return ExportResult(design, exported, refused, other_errors=others, guessed_capacity=guessed)
+        origin = design.origin.model_copy(update={"declared": Origin().declared})
+        evaluation = evaluator(design.model_copy(update={"origin": origin}))
+        remaining_rules = {error.rule for error in find_startup_errors(evaluation, exported)}
+        startup_errors = [error for error in startup_errors if error.rule in remaining_rules]
+    rejected_rules = {error.rule for error in rejected}
+    blocking = rejected + [error for error in startup_errors if error.rule not in rejected_rules]
+    handled_rules = {*PLACEHOLDER_RULES, *CORRECTED_BY_EXPORTS, *(error.rule for error in blocking)}
+    other = [
+        finding
+        for finding in evaluation.findings.fired
+        if finding.severity is Severity.ERROR and finding.rule not in handled_rules
+    ]
+    return _ExportErrors(tuple(blocking), tuple(other))
 
 
 def _add_export_after(
-    exported: Export, design: Design, write: Callable[[Design, Collection[str]], Export]
+    exported: Export, design: Design, generate_files: Callable[[Design, Collection[str]], Export]
 ) -> Export:
-    """Return the export of an import with the means to adapt it to an earlier one."""
+    """Set ``export_after`` for an import, with which a folder keeps its assumed add-ons and AZs."""
 
     def export_after(earlier: Design | None) -> Export:
         earlier = earlier or design
-        wanted = keep_assumed_zones(design, list_assumed_zones(earlier))
-        return _copy_dated_notes(exported, write(wanted, list_kept_selections(design, earlier)))
+        with_earlier_zones = keep_assumed_zones(design, list_assumed_zones(earlier))
+        return copy_dated_notes(
+            exported, generate_files(with_earlier_zones, list_kept_selections(design, earlier))
+        )
 
     return replace(exported, export_after=export_after) if is_imported(design) else exported
-
-
-def _copy_dated_notes(source: Export, exported: Export) -> Export:
-    return replace(exported, version_warning=source.version_warning, estimate=source.estimate)
 
 
 def convert_imported_design(
@@ -293,6 +323,7 @@ def convert_imported_design(
 
 
 def _describe_estimate(bill: Bill) -> str:
+    """Return the README's sentence on the monthly cost; empty if nothing is priced."""
     if not bill.total:
         return ""
     amount = f"at least {format_usd(bill.total)}" if bill.is_lower_bound else format_usd(bill.total)
@@ -328,7 +359,7 @@ def export_imported_design(
 
 
 def _describe_unread_settings(cluster: Cluster) -> str:
-    """Name the tags and the access that only the file of an earlier release's import has."""
+    """Name the tags and roles in the imported file that an earlier release did not import."""
     if cluster.imported is not None or cluster.design.origin.tool is None:
         return ""
     from advisor.actions.editing.rewrite import find_outdated_values  # only imports need this
@@ -358,39 +389,45 @@ def _edit_original_file(
     catalog: Catalog,
     generate: Callable[[Design], ExportResult],
 ) -> ExportResult:
+    """Export ``design`` as an edit of ``text``, the file that it was imported from."""
     from advisor.actions.editing.rewrite import open_original_file
     from advisor.formats.edit_risks import list_edit_risks
 
     try:
-        file = open_original_file(text, target, catalog)
+        original = open_original_file(text, target, catalog)
     except DocumentError as error:  # a later release can reject a file that the import accepted
         if not is_unedited(design):
             raise
         return _export_original_file_alone(target, design, text, error)
     from advisor.changes.guards.access import require_remaining_admin  # slow to import
 
-    wanted, outdated = file.rebase(design)
-    require_remaining_admin(file.design, wanted)
+    edited_design, outdated = original.rebase(design)
+    require_remaining_admin(original.design, edited_design)
     try:
-        result = generate(wanted)
+        result = generate(edited_design)
     except ExportError as error:
         # The tools accept files that an export would not write, such as one without public subnets.
-        if not file.matches(wanted, SELECTING_FIELDS) or file.is_exportable:
+        if not original.matches(edited_design, SELECTING_FIELDS) or original.is_exportable:
             raise
-        result = _export_original_file_alone(target, wanted, text, error)
+        result = _export_original_file_alone(target, edited_design, text, error)
     else:
-        edited = _copy_dated_notes(result.export, file.build_merged_export(result.design))
-        edited = _add_export_after(edited, result.design, file.build_merged_export)
-        result = replace(result, export=edited, risks=list_edit_risks(target, text, edited.text))
+        edited_export = copy_dated_notes(result.export, original.build_merged_export(result.design))
+        edited_export = _add_export_after(
+            edited_export, result.design, original.build_merged_export
+        )
+        result = replace(
+            result, export=edited_export, risks=list_edit_risks(target, text, edited_export.text)
+        )
         if result.refused:
             with suppress(ExportError):
-                result = replace(result, original_errors=generate(file.design).refused)
+                result = replace(result, original_errors=generate(original.design).refused)
     return replace(result, outdated=tuple(value.describe() for value in outdated))
 
 
 def _export_original_file_alone(
     target: str, design: Design, text: str, error: AdvisorError
 ) -> ExportResult:
+    """Return the unchanged imported file, with the ``error`` that prevents a full export."""
     warning = (
         f"The design is unchanged, so the export is the imported file. It was not checked, and no "
         f"other files were generated. {error.message}"
@@ -403,16 +440,19 @@ def rename_main_file_in_commands(export: Export, name: str) -> Export:
     old, new = quote_shell_word(export.file), quote_shell_word(name)
     if not export.file or old == new:
         return export
-    whole = re.compile(rf"(?<![\w./'-]){re.escape(old)}(?![\w./'-])")
-    lines = (
-        whole.sub(lambda _: new, line) if line.startswith("#") else line
-        for line in export.text.splitlines(keepends=True)
+    whole_word = re.compile(rf"(?<![\w./'-]){re.escape(old)}(?![\w./'-])")
+
+    def rename(line: str) -> str:
+        # The class of a line, such as Command or Heading, decides how it is rendered.
+        return type(line)(whole_word.sub(lambda _: new, line))
+
+    lines = export.text.splitlines(keepends=True)
+    return replace(
+        export,
+        text="".join(rename(line) if line.startswith("#") else line for line in lines),
+        header=tuple(map(rename, export.header)),
+        file_steps=export.file_steps and tuple(map(rename, export.file_steps)),
     )
-    header = tuple(type(line)(whole.sub(lambda _: new, line)) for line in export.header)
-    steps = export.file_steps and tuple(
-        type(line)(whole.sub(lambda _: new, line)) for line in export.file_steps
-    )
-    return replace(export, text="".join(lines), header=header, file_steps=steps)
 
 
 def is_rejected_by_tool(refusals: Sequence[Refusal], tool: str, version: str) -> bool:
@@ -420,14 +460,13 @@ def is_rejected_by_tool(refusals: Sequence[Refusal], tool: str, version: str) ->
 
     A rejection by AWS applies to every tool.
     """
-    return any(
-        each.tool == _AWS
-        or (
-            each.tool == tool
-            and (not version or _parse_minor_version(each.since) <= _parse_minor_version(version))
+    for refusal in refusals:
+        is_in_version = not version or _parse_minor_version(refusal.since) <= _parse_minor_version(
+            version
         )
-        for each in refusals
-    )
+        if refusal.tool == _AWS or (refusal.tool == tool and is_in_version):
+            return True
+    return False
 
 
 def is_directory_output(output: str) -> bool:
@@ -449,33 +488,38 @@ def build_zip_archive(export: Export) -> bytes:
     return packed.getvalue()
 
 
-def _select_tool_version(target: str, design: Design, wanted: str | None) -> str:
-    """Return the tool version to export for: ``wanted``, else the design's, else the default."""
-    if wanted is not None:
-        return resolve_supported_release(target, wanted)
-    known = versions(target)
-    stated = design.provisioner.version if design.provisioner.tool == target else None
-    if known and _parse_minor_version(stated) > max(map(_parse_minor_version, known)):
-        newest = max(known, key=_parse_minor_version)
+def _select_tool_version(target: str, design: Design, requested: str | None) -> str:
+    """Return the tool version: the ``requested`` one, the design's or the default."""
+    if requested is not None:
+        return resolve_supported_release(target, requested)
+    supported = versions(target)
+    design_version = design.provisioner.version if design.provisioner.tool == target else None
+    if supported and _parse_minor_version(design_version) > max(
+        map(_parse_minor_version, supported)
+    ):
+        newest = max(supported, key=_parse_minor_version)
         raise ExportError(
-            f"Cannot export {design.name} for {target} {stated}: the newest supported version is "
+            f"Cannot export {design.name} for {target} {design_version}: the newest supported version is "
             f"{newest}.",
             hint=f"Update k8s-advisor, or export with --tool-version {newest}.",
         )
-    same = (each for each in known if _parse_minor_version(each) == _parse_minor_version(stated))
-    return next(same, next(iter(known), ""))
+    for version in supported:
+        if _parse_minor_version(version) == _parse_minor_version(design_version):
+            return version
+    return supported[0] if supported else ""
 
 
-def _with_target_provisioner(target: str, design: Design, version: str) -> Design:
+def _set_target_provisioner(target: str, design: Design, version: str) -> Design:
     """Return ``design`` with ``target`` as its provisioner, so that the target's rules apply.
 
     No rule covers a plugin's target, so the design is then returned unchanged.
     """
     if target not in set(Tool):
         return design
-    tool, stated = design.provisioner.tool, design.provisioner.version
+    tool, design_version = design.provisioner.tool, design.provisioner.version
     if tool == target and (
-        stated is None or _parse_minor_version(stated) == _parse_minor_version(version)
+        design_version is None
+        or _parse_minor_version(design_version) == _parse_minor_version(version)
     ):
         return design
     return paths.replace(

@@ -1,8 +1,8 @@
-"""The rule for the destination of an export.
+"""Decide whether an export may go to its destination, and write the export of a single file.
 
 1. A device, a pipe or an empty file is written without inspection.
 2. An import is edited into files of the same cluster: ``plan_export_write_back``.
-3. It replaces or joins no other cluster's files without consent: ``check_destination``.
+3. An import needs consent to replace or join another cluster's files: ``check_destination``.
 4. Anything else is replaced, after a copy of what the user wrote: ``write_export_file``.
 """
 
@@ -64,8 +64,8 @@ def plan_export_write_back(
         return None
     if not tool_version or request.loaded is not None:
         return plan_write_back(design, *located, overwrite=overwrite, as_export=True)
-    pinned = paths.replace(design, {"provisioner.version": tool_version})
-    planned = plan_write_back(pinned, *located, overwrite=overwrite, as_export=True)
+    with_version = paths.replace(design, {"provisioner.version": tool_version})
+    planned = plan_write_back(with_version, *located, overwrite=overwrite, as_export=True)
     # The option applies to this export, and is not saved with the design.
     merged = planned.merged.model_copy(update={"provisioner": design.provisioner})
     return replace(planned, design=design, merged=merged)
@@ -77,8 +77,8 @@ def check_destination(
     """Verify that generated files may go to ``path``.
 
     Raises:
-        OccupiedDestinationError: They may only with ``overwrite``.
-        AdvisorError: They may not.
+        OccupiedDestinationError: It has another cluster's files, and ``overwrite`` is not set.
+        AdvisorError: The export cannot go there, even with ``overwrite``.
     """
     reject_joined_templates(export.target, export.text)
     if not is_folder:
@@ -122,15 +122,19 @@ def reject_outdated_names(request: ExportRequest, export: Export, path: Path) ->
 
 def write_export_file(request: ExportRequest, export: Export, path: Path) -> list[str]:
     """Write the main file after ``check_destination``. Return notes on what it replaced."""
-    fields: list[str] = []
+    replaced_fields: list[str] = []
     if request.source is not None:
         from advisor.actions.export.same_cluster import list_replaced_fields
 
-        fields = list_replaced_fields(request, export.target, path)
-    if (copy := replace_file(path, render_file(export, path), request.store)) is None:
+        replaced_fields = list_replaced_fields(request, export.target, path)
+    copy = replace_file(path, render_file(export, path), request.store)
+    if copy is None:
         return []
-    replaced = f"The design replaced what the file had for {printable(', '.join(fields), 400)}."
-    return [describe_copy(copy), replaced] if fields else [describe_copy(copy)]
+    notes = [describe_copy(copy)]
+    if replaced_fields:
+        names = printable(", ".join(replaced_fields), 400)
+        notes.append(f"The design replaced what the file had for {names}.")
+    return notes
 
 
 def render_file(export: Export, path: Path) -> str:

@@ -21,6 +21,7 @@ from advisor.actions.export.folder_files import (
 from advisor.actions.export_history.changes import (
     NEW_CLUSTER_FILE,
     ExportChanges,
+    ExportUpdate,
     restrict_to_new_cluster,
 )
 from advisor.actions.export_history.dropped_files import list_obsolete_files
@@ -76,7 +77,7 @@ class FolderUpdate(NamedTuple):
     """The result of an export to a folder."""
 
     export: Export
-    """As it was written."""
+    """The export with the steps and warnings for this folder."""
     written: WrittenFolder
     changes: ExportChanges | None
     """None if the folder had no record of a design."""
@@ -90,7 +91,7 @@ class FolderUpdate(NamedTuple):
     design_data: bytes | None
     """The content of the design file, if the folder has one."""
     regenerated: tuple[str, ...]
-    """The files that the last export generated otherwise, or not at all."""
+    """The generated files that are new, or differ from the last export's."""
     kept_fields: tuple[str, ...] = ()
     """The ingress settings that stay as the folder has them, instead of today's defaults."""
     changed_answers: tuple[AnswerComparison, ...] = ()
@@ -102,7 +103,7 @@ class FolderUpdate(NamedTuple):
     unset_backends: tuple[str, ...] = ()
     """The backend file of each Terraform root module whose state would be local."""
     unsafe_defaults: tuple[Finding, ...] = ()
-    """Set by ``plan_export``, which has the user's rules and waivers."""
+    """The findings about unsafe defaults that the folder keeps. ``plan_export`` sets them."""
 
     @property
     def changes_cluster(self) -> bool:
@@ -115,8 +116,8 @@ class FolderUpdate(NamedTuple):
 class PlannedFolder(NamedTuple):
     """An export to a folder that is not written yet.
 
-    Describe ``update`` first. Otherwise a failure could hide a change that was written, because the
-    next export finds the folder up to date.
+    Build the message about ``update`` before writing. If that failed after the write, the user
+    would never see the changes, because the next export finds the folder up to date.
     """
 
     path: Path
@@ -124,7 +125,7 @@ class PlannedFolder(NamedTuple):
     write: FolderWrite
     place: DesignPlace
     found: Mapping[str, bytes | None]
-    """The files that the plan rests on. None stands for one that does not exist."""
+    """The content of each file when the plan was made, or None if it did not exist."""
 
 
 def plan_export_directory(
@@ -150,11 +151,17 @@ def plan_export_directory(
     with nullcontext() if is_preview else open_output_folder(path):
         check_write_is_finished(path)
         record = read_record(path, overwrite=True)
-        recorded = record.digests.get(EXPORT.name, {}) if record else {}
-        found = _read_files(path, [DESIGN_FILE, *recorded])
-        update, write = _plan_update(export, path, catalog, place, overwrite)
-        found |= _read_files(path, [f.name for f in write.replacements if f.name not in found])
-    return PlannedFolder(path, update, write, place, found)
+        recorded_names = record.digests.get(EXPORT.name, {}) if record else {}
+        contents_before = _read_files(path, [DESIGN_FILE, *recorded_names])
+        earlier = read_earlier_state(path, export.design, catalog, overwrite=overwrite)
+        prepared = _prepare_export(export, earlier, catalog, place)
+        planned = _plan_files(prepared, earlier, place, overwrite)
+        update = _summarize_update(prepared, planned, earlier, catalog)
+        unread = [
+            file.name for file in planned.write.replacements if file.name not in contents_before
+        ]
+        contents_before |= _read_files(path, unread)
+    return PlannedFolder(path, update, planned.write, place, contents_before)
 
 
 def write_planned_folder(planned: PlannedFolder) -> None:
@@ -178,6 +185,7 @@ def write_planned_folder(planned: PlannedFolder) -> None:
 
 
 def _read_files(folder: Path, names: Sequence[str]) -> dict[str, bytes | None]:
+    """Return the content of each file, or None for one that does not exist."""
     contents = read_folder_files(folder, names)
     return {name: contents.get(name) for name in names}
 
@@ -188,77 +196,131 @@ def holds_export(folder: Path) -> bool:
     return bool(record and EXPORT.name in record.digests) or is_earlier_output(folder, EXPORT)
 
 
-def _plan_update(
-    export: Export,
-    path: Path,
-    catalog: Catalog,
-    place: DesignPlace,
-    overwrite: bool,
-) -> tuple[FolderUpdate, FolderWrite]:
-    earlier = read_earlier_state(path, export.design, catalog, overwrite=overwrite)
-    is_first = earlier.record is None and not is_earlier_output(path, EXPORT)
+class _PreparedExport(NamedTuple):
+    """An export with the steps for its folder. ``FolderUpdate`` explains the other fields."""
+
+    update: ExportUpdate
+    effects: FileEffects
+    is_first: bool
+    new_cluster_reasons: tuple[str, ...]
+    kept_fields: tuple[str, ...]
+    was_draft: bool
+    is_uncreated: bool
+
+
+def _prepare_export(
+    export: Export, earlier: EarlierExport, catalog: Catalog, place: DesignPlace
+) -> _PreparedExport:
+    """Give ``export`` the values that its folder keeps, and the steps that follow its history."""
+    folder = earlier.folder
     export = keep_stand_ins(export, earlier)
-    kept: tuple[str, ...] = ()
-    if not place.is_in(path):  # a change of the folder's own design is always meant
+    kept_fields: tuple[str, ...] = ()
+    if not place.is_in(folder):  # a change of the folder's own design is always meant
         is_saved = place.file is not None
-        export, kept = keep_ingress_settings(export, earlier.record, catalog, is_saved=is_saved)
-    earlier_reasons = _read_new_cluster_reasons(path)
-    adapted, effects = adapt_export(export, earlier, catalog, earlier_reasons, is_first=is_first)
-    has_changes = adapted.changes.fields or adapted.changes.fixed_fields
+        export, kept_fields = keep_ingress_settings(
+            export, earlier.record, catalog, is_saved=is_saved
+        )
+
+    is_first = earlier.record is None and not is_earlier_output(folder, EXPORT)
+    earlier_reasons = _read_new_cluster_reasons(folder)
+    update, effects = adapt_export(export, earlier, catalog, earlier_reasons, is_first=is_first)
+
+    # If the earlier export was never deployed, the folder's history starts again.
+    has_changes = update.changes.fields or update.changes.fixed_fields
     draft = export_earlier_draft(earlier, catalog) if has_changes else None
-    is_uncreated = place.is_uncreated(path, export.design)
-    if is_first_cluster(path, draft, adapted.changes, is_uncreated=is_uncreated):
+    is_uncreated = place.is_uncreated(folder, export.design)
+    if is_first_cluster(folder, draft, update.changes, is_uncreated=is_uncreated):
         is_first = True
-        empty = replace(earlier, record=None)
-        adapted, effects = adapt_export(export, empty, catalog, earlier_reasons, is_first=True)
-    export, record, changes = adapted
-    fixed = [change.describe() for change in changes.fixed_fields]
-    # A repeated change moves to the end, because apply.sh knows a new cluster by this list.
-    reasons = tuple(dict.fromkeys((*(r for r in earlier_reasons if r not in fixed), *fixed)))
+        no_history = replace(earlier, record=None)
+        update, effects = adapt_export(export, no_history, catalog, earlier_reasons, is_first=True)
+
+    reasons = _add_new_cluster_reasons(earlier_reasons, update.changes)
     if reasons:
-        export = restrict_to_new_cluster(export, reasons)
-    files = {file.name: resolve_merge(file, earlier) for file in list_output_files(export, reasons)}
+        update = update._replace(export=restrict_to_new_cluster(update.export, reasons))
+    was_draft = draft is not None
+    return _PreparedExport(update, effects, is_first, reasons, kept_fields, was_draft, is_uncreated)
+
+
+def _add_new_cluster_reasons(
+    earlier_reasons: Sequence[str], changes: ExportChanges
+) -> tuple[str, ...]:
+    """Return all changes in the folder's history that need a new cluster, the newest last.
+
+    A repeated change moves to the end, because apply.sh tells clusters apart by this list.
+    """
+    new_reasons = [change.describe() for change in changes.fixed_fields]
+    other_reasons = [reason for reason in earlier_reasons if reason not in new_reasons]
+    return tuple(dict.fromkeys((*other_reasons, *new_reasons)))
+
+
+class _PlannedFiles(NamedTuple):
+    """The files of an export by name, and the write that puts them into the folder."""
+
+    files: Mapping[str, OutputFile]
+    write: FolderWrite
+
+
+def _plan_files(
+    prepared: _PreparedExport, earlier: EarlierExport, place: DesignPlace, overwrite: bool
+) -> _PlannedFiles:
+    """Decide which files to write, keep, copy and move."""
+    folder = earlier.folder
+    export, record, changes = prepared.update
+    generated = list_output_files(export, prepared.new_cluster_reasons)
+    files = {file.name: resolve_merge(file, earlier) for file in generated}
     if record is not None:
         record = _complete_record(record, files, earlier, place, overwrite)
-    replaced = [file for file in files.values() if not is_kept(path, file, EXPORT, earlier.files)]
-    backends = list(carry_backends_over(path, replaced))
+    replaced = [file for file in files.values() if not is_kept(folder, file, EXPORT, earlier.files)]
+    backends = list(carry_backends_over(folder, replaced))
     files |= {file.name: file for file in backends}
     # Without the earlier design, only the earlier files show what has changed.
-    is_change_unknown = earlier.record is None and not is_first and record is not None
+    is_change_unknown = earlier.record is None and not prepared.is_first and record is not None
     write = plan_folder_write(
-        path,
+        folder,
         list(files.values()),
         EXPORT,
         earlier.files,
         overwrite=overwrite,
         export=serialize_record(record) if record else None,
-        copy_all=bool(fixed) or is_change_unknown,
+        copy_all=bool(changes.fixed_fields) or is_change_unknown,
         obsolete=list_obsolete_files(earlier.digests, files),
     )
-    written = _note_other_files(path, write.result, backends)
-    if earlier.files is None and not is_first:
-        written = replace(written, edited_leftovers=written.leftovers)
-    last, design = earlier.record, export.design
-    before = last.restore_design(design) if last and design else None
-    answers = compare_main_answers((before, design), catalog) if before and design else ()
-    update = FolderUpdate(
-        export,
-        written,
-        changes if earlier.record else None,
-        is_first,
-        reasons,
-        effects,
-        before,
-        tuple((each.name, each.data) for each in write.replacements if each.name in files),
-        files[DESIGN_FILE].data if DESIGN_FILE in files else None,
-        list_regenerated_files(files.values(), earlier),
-        kept,
-        tuple(row for row in answers if row.differs),
-        was_draft=draft is not None,
-        is_uncreated=is_uncreated,
-        unset_backends=list_unset_backends(path, list(files.values())),
+    result = _note_other_files(folder, write.result, backends)
+    if earlier.files is None and not prepared.is_first:  # no digest shows that they are unedited
+        result = replace(result, edited_leftovers=result.leftovers)
+    return _PlannedFiles(files, write._replace(result=result))
+
+
+def _summarize_update(
+    prepared: _PreparedExport, planned: _PlannedFiles, earlier: EarlierExport, catalog: Catalog
+) -> FolderUpdate:
+    """Collect what the front ends tell the user about the export."""
+    export = prepared.update.export
+    files, write = planned
+    earlier_design = None
+    changed_answers: tuple[AnswerComparison, ...] = ()
+    if earlier.record and export.design:
+        earlier_design = earlier.record.restore_design(export.design)
+        answers = compare_main_answers((earlier_design, export.design), catalog)
+        changed_answers = tuple(answer for answer in answers if answer.differs)
+    changed_files = [file for file in write.replacements if file.name in files]
+    return FolderUpdate(
+        export=export,
+        written=write.result,
+        changes=prepared.update.changes if earlier.record else None,
+        is_first=prepared.is_first,
+        new_cluster_reasons=prepared.new_cluster_reasons,
+        effects=prepared.effects,
+        earlier_design=earlier_design,
+        new_contents=tuple((file.name, file.data) for file in changed_files),
+        design_data=files[DESIGN_FILE].data if DESIGN_FILE in files else None,
+        regenerated=list_regenerated_files(files.values(), earlier),
+        kept_fields=prepared.kept_fields,
+        changed_answers=changed_answers,
+        was_draft=prepared.was_draft,
+        is_uncreated=prepared.is_uncreated,
+        unset_backends=list_unset_backends(earlier.folder, list(files.values())),
     )
-    return update, write
 
 
 def _complete_record(
@@ -268,23 +330,27 @@ def _complete_record(
     place: DesignPlace,
     overwrite: bool,
 ) -> ExportRecord:
-    """Replace the design file in ``files`` with an edit of the folder's, and record both."""
-    folder, last = earlier.folder, earlier.record
+    """Add the dropped files and the edited fields to ``record``.
+
+    This also replaces the design file in ``files`` with one that keeps the folder's comments.
+    """
+    folder, last_record = earlier.folder, earlier.record
     retired = {name for name in earlier.digests if (folder / name).exists()}
     retired.update(earlier.retired_files)
     record = replace(record, retired_files=tuple(sorted(retired.difference(files))))
     if DESIGN_FILE not in files:
         return record
     planned = plan_design_file(
-        files[DESIGN_FILE], record.design, folder, last, place, overwrite=overwrite
+        files[DESIGN_FILE], record.design, folder, last_record, place, overwrite=overwrite
     )
     if planned.undone and not overwrite:
-        raise FolderEditsError(folder, (last or record).target, planned.undone)
+        raise FolderEditsError(folder, (last_record or record).target, planned.undone)
     files[DESIGN_FILE] = planned.file
     return replace(record, edited_fields=planned.edited_fields)
 
 
 def _read_new_cluster_reasons(folder: Path) -> list[str]:
+    """Return the changes of earlier exports that need a new cluster."""
     path = folder / NEW_CLUSTER_FILE
     lines = read_file(path).decode(errors="replace").splitlines() if path.is_file() else []
     return [printable(line, 400) for line in lines if line.strip()]
@@ -293,6 +359,7 @@ def _read_new_cluster_reasons(folder: Path) -> list[str]:
 def _note_other_files(
     path: Path, written: WrittenFolder, backends: Sequence[OutputFile]
 ) -> WrittenFolder:
+    """Add the moved backends to ``written``, and the files that look like part of the export."""
     present = {
         file.relative_to(path).as_posix()
         for pattern in _READ_WITH_THE_EXPORT

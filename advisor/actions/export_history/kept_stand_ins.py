@@ -1,4 +1,8 @@
-"""Keep what an earlier export to a folder made of the stand-ins of an import."""
+"""Keep the add-ons and AZ names that an earlier export took from an import's assumed values.
+
+A new export installs nothing for an assumed value. Earlier releases did, and the next export to
+their folder must not uninstall it.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +12,7 @@ from advisor.actions.export_history.earlier_export import EarlierExport
 from advisor.formats.exporting.result import Export
 
 _ADDON_FILES: Final = ("addons/values/fluent-bit.yaml", "addons/values/kube-prometheus-stack.yaml")
-"""In a folder without a record, these show that its export took the stand-ins for answers."""
+"""In a folder without a record, these show that its export installed assumed add-ons."""
 
 
 def keep_stand_ins(export: Export, earlier: EarlierExport) -> Export:
@@ -21,5 +25,5 @@ def keep_stand_ins(export: Export, earlier: EarlierExport) -> Export:
         return export.export_after(None) if has_addons else export
     if (record.target, record.design.name) != (export.target, export.design.name):
         return export
-    again = export.export_after(record.design)
-    return export if again.design == export.design else again
+    adjusted_export = export.export_after(record.design)
+    return export if adjusted_export.design == export.design else adjusted_export

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Final
 
 from advisor.decisions.registry import find_decision_by_path
@@ -158,3 +158,8 @@ class Export:
             position = lines.index(CREATE_COMMAND)
             lines[position : position + 1] = self.render_creation()
         return [line for line in lines if isinstance(line, Command)]
+
+
+def copy_dated_notes(source: Export, export: Export) -> Export:
+    """Return ``export`` with the cost estimate and the version warning of ``source``."""
+    return replace(export, version_warning=source.version_warning, estimate=source.estimate)
