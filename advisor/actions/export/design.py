@@ -499,8 +499,8 @@ def _select_tool_version(target: str, design: Design, requested: str | None) -> 
     ):
         newest = max(supported, key=_parse_minor_version)
         raise ExportError(
-            f"Cannot export {design.name} for {target} {design_version}: the newest supported version is "
-            f"{newest}.",
+            f"Cannot export {design.name} for {target} {design_version}: the newest supported "
+            f"version is {newest}.",
             hint=f"Update k8s-advisor, or export with --tool-version {newest}.",
         )
     for version in supported:

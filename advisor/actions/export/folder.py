@@ -283,7 +283,7 @@ def _plan_files(
         overwrite=overwrite,
         export=serialize_record(record) if record else None,
         copy_all=bool(changes.fixed_fields) or is_change_unknown,
-        obsolete=list_obsolete_files(earlier.digests, files),
+        obsolete=list_obsolete_files(earlier.digests, files, record.design.name if record else ""),
     )
     result = _note_other_files(folder, write.result, backends)
     if earlier.files is None and not prepared.is_first:  # no digest shows that they are unedited
