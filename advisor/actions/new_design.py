@@ -26,7 +26,7 @@ from advisor.model.design import Design
 from advisor.model.needs.open_needs import OpenNeed
 from advisor.plan.addresses.table import build_address_table
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derivation.nodes import find_type_without_addresses
+from advisor.recommend.derivation.type_advice import find_type_without_addresses
 from advisor.recommend.proposals.budget_offers import Offer
 from advisor.recommend.proposals.proposing import DesignRequirements, Proposal, Proposals, propose
 from advisor.recommend.proposals.shortlist import select_shortlist

@@ -33,11 +33,11 @@ from advisor.recommend.answers.node_counts import COUNT_QUESTIONS
 from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.derivation.etcd_size import DATABASE_SIZE
-from advisor.recommend.derivation.nodes import choose_instance_types
 from advisor.recommend.derivation.stored_nodes import (
     hold_stored_nodes,
     release_holds,
 )
+from advisor.recommend.derivation.type_advice import choose_instance_types
 from advisor.recommend.edit_result import Answers, Edit
 from advisor.recommend.edits.answered_fields import list_fields_of_question
 from advisor.recommend.edits.edit import edit, may_change_nodes

@@ -12,7 +12,7 @@ from advisor.model.sections.infrastructure import NodePool
 from advisor.plan.addresses.address_plan import count_missing_addresses
 from advisor.plan.capacity.required_sizes import must_keep_spare_nodes
 from advisor.plan.nodes.node_groups import is_reserved_for_addons
-from advisor.recommend.derivation.nodes import choose_instance_types
+from advisor.recommend.derivation.type_advice import choose_instance_types
 from advisor.recommend.layouts import compute_spot_share
 from advisor.recommend.options.option_rows import OptionRow
 from advisor.sizing.allowances import add_memory_margin, leaves_little_memory

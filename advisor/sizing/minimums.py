@@ -60,7 +60,7 @@ def choose_minimum_sizes(
     return sizes
 
 
-def list_groups_held_by_load(design: Design, catalog: Catalog) -> list[NodePool]:
+def list_groups_sized_for_load(design: Design, catalog: Catalog) -> list[NodePool]:
     """Return the groups of general workers whose minimum size would fall with the requests."""
     lowest, held = choose_minimum_sizes(design, catalog), []
     for pool in design.nodes.pools:

@@ -15,7 +15,7 @@ from advisor.actions.problems import Problem, ProblemKind, iter_problem_lists
 from advisor.model import paths
 from advisor.model.vocabulary import Environment, NetworkAccess, ScenarioId
 from advisor.recommend.answers.applying import get_question
-from advisor.recommend.derivation import nodes
+from advisor.recommend.derivation import type_advice
 from advisor.report.new_design import (
     describe_address_fit,
     explain_suggestion,
@@ -294,10 +294,10 @@ def test_the_same_nodes_for_fewer_pods_are_explained_on_both_rows(changes, is_ex
 
 
 def test_a_type_that_the_catalog_lacks_is_not_called_larger(monkeypatch):
-    steady = nodes._PreferredType("m6a.large", lacks_addresses=True, runner_up_type="")
-    monkeypatch.setattr(nodes, "_find_preferred_type", lambda *_: steady)
+    steady = type_advice._PreferredType("m6a.large", lacks_addresses=True, usual_type="")
+    monkeypatch.setattr(type_advice, "_find_preferred_type", lambda *_: steady)
     found = [
-        nodes.find_type_without_addresses(
+        type_advice.find_type_without_addresses(
             paths.replace(presets.load("eks-standard"), {"nodes.pools[0].instance_types": [name]}),
             get_context().catalog,
         )

@@ -20,7 +20,7 @@ def read_imported_text(original: OriginalFileText, catalog: Catalog) -> ImportRe
     """Read the copy of an imported file again; None if it is missing or no longer valid."""
     if original.text is None:
         return None
-    from advisor.formats.importer import import_file  # only imports need this
+    from advisor.formats.importer import import_file  # slow to import
 
     data = original.text.encode("utf-8", errors="surrogateescape")
     try:

@@ -170,7 +170,9 @@ def prepare_export(
     if result.export.holds_design and (unread := _describe_unread_settings(cluster)):
         result = replace(result, warning=f"{result.warning} {unread}".lstrip())
     if cluster.design.workload.shapes:
-        from advisor.recommend.derivation.nodes import describe_missing_nodes  # slow to import
+        from advisor.recommend.derivation.arrival_orders import (
+            describe_missing_nodes,  # slow to import
+        )
 
         if missing := describe_missing_nodes(cluster.design, cluster.context.catalog):
             result = replace(result, warning=f"{result.warning} {missing}".lstrip())
@@ -348,7 +350,7 @@ def export_imported_design(
     """
     problem = original.problem
     if original.text is not None:
-        from advisor.formats.yaml.splice import NotMergedError  # only imported designs need this
+        from advisor.formats.yaml.splice import NotMergedError  # slow to import
 
         try:
             return _edit_original_file(target, design, original.text, catalog, generate)
@@ -362,7 +364,7 @@ def _describe_unread_settings(cluster: Cluster) -> str:
     """Name the tags and roles in the imported file that an earlier release did not import."""
     if cluster.imported is not None or cluster.design.origin.tool is None:
         return ""
-    from advisor.actions.editing.rewrite import find_outdated_values  # only imports need this
+    from advisor.actions.editing.rewrite import find_outdated_values  # slow to import
 
     unread = [each.path for each in find_outdated_values(cluster) if each.path in COMPANY_FIELDS]
     if not unread:

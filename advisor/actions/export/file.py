@@ -57,15 +57,16 @@ def plan_export_write_back(
     design, source = request.design, request.source
     if source is None or source.format != target:
         return None
-    from advisor.actions.editing.write_back import plan_write_back  # only an import needs these
+    from advisor.actions.editing.write_back import plan_write_back  # slow to import
     from advisor.actions.export.same_cluster import find_files_to_edit
 
     if (located := find_files_to_edit(request, source, path)) is None:
         return None
+    source, files = located
     if not tool_version or request.loaded is not None:
-        return plan_write_back(design, *located, overwrite=overwrite, as_export=True)
+        return plan_write_back(design, source, files, overwrite=overwrite, as_export=True)
     with_version = paths.replace(design, {"provisioner.version": tool_version})
-    planned = plan_write_back(with_version, *located, overwrite=overwrite, as_export=True)
+    planned = plan_write_back(with_version, source, files, overwrite=overwrite, as_export=True)
     # The option applies to this export, and is not saved with the design.
     merged = planned.merged.model_copy(update={"provisioner": design.provisioner})
     return replace(planned, design=design, merged=merged)

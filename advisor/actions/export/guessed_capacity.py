@@ -51,7 +51,7 @@ def describe_guessed_capacity(design: Design, catalog: Catalog) -> str:
 
 
 def _count_guessed_pods(workload: Workload) -> int:
-    """Count the pods whose manifests lack requests; 0 if they are too few to size the nodes."""
+    """Count the pods whose manifests lack requests; 0 if they request too little to matter."""
     shapes = [shape for shape in workload.shapes if shape.lacks_requests]
     vcpus = sum(shape.replicas * shape.cpu_millicores for shape in shapes) / 1000
     memory_gib = sum(shape.replicas * shape.memory_mib for shape in shapes) / 1024
@@ -64,12 +64,12 @@ def _count_guessed_pods(workload: Workload) -> int:
 
 def _describe_minimum_capacity(design: Design, catalog: Catalog) -> list[str]:
     """List what keeps the cluster from shrinking to the real requests."""
-    from advisor.sizing.minimums import list_groups_held_by_load  # slow to import
+    from advisor.sizing.minimums import list_groups_sized_for_load  # slow to import
 
     given_fields = list_given_fields(design) if has_derived_architecture(design) else ()
     minimums = [
         f'the minimum of {pool.min:,} x {pool.instance_types[0]} in node group "{pool.name}"'
-        for pool in list_groups_held_by_load(design, catalog)
+        for pool in list_groups_sized_for_load(design, catalog)
         if format_group_path(pool.name, "min") not in given_fields
     ]
     millicores = 0

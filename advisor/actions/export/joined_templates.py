@@ -10,7 +10,7 @@ def reject_joined_templates(tool: str, text: str) -> None:
     """Raise ``ExportError`` if ``text`` has several templates. An import keeps them as one text."""
     if tool != Tool.CLOUDFORMATION or "\n---" not in text:
         return
-    from advisor.formats.yaml.documents import parse_documents  # only imports need this
+    from advisor.formats.yaml.documents import parse_documents  # slow to import
 
     count = len(parse_documents(text, name="the imported files").documents)
     if count > 1:

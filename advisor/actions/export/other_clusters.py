@@ -5,6 +5,7 @@ Each function returns the reason as a sentence, or an empty string if the export
 
 from __future__ import annotations
 
+from contextlib import suppress
 from pathlib import Path
 
 import yaml
@@ -63,41 +64,64 @@ def _explain_cluster_file(request: ExportRequest, target: str, path: Path) -> st
     file = DiskAccess().read(path)
     if not _may_define_cluster(file):
         return ""
-    is_our_export = is_own_output(path, request.store)
+    try:
+        if _is_earlier_export(request, target, path, file):
+            return ""
+        import_error = ""
+    except AdvisorError as error:
+        import_error = _describe_read_error(error)
+    if is_own_output(path, request.store):
+        # This user exported the file and has not edited it, so only another cluster matters.
+        with suppress(AdvisorError):
+            return _explain_content(request, target, file, is_unedited_export=True)
+        return ""
+    try:
+        return _explain_content(request, target, file, is_unedited_export=False) or import_error
+    except AdvisorError as error:
+        return _describe_read_error(error)
+
+
+def _is_earlier_export(request: ExportRequest, target: str, path: Path, file: InputFile) -> bool:
+    """Return whether a file is an export of the imported cluster for the same tool.
+
+    Raises:
+        AdvisorError: The file cannot be read in the way that the imported files were.
+    """
     source = request.source
-    read_error = ""
-    if source is not None and source.format == target:
-        try:
-            request.read_files(source.at(path.parent if target == Tool.TERRAFORM else path))
-        except OtherClusterError:
-            pass  # it may be an earlier export of the renamed design
-        except AdvisorError as error:
-            read_error = f"It cannot be read as this cluster. {error.message}"
-        else:  # files of the same cluster get here only if they are an earlier export
-            if source.text is not None or has_title_line(file.data):
-                return ""
-    if reason := _explain_content(request, target, file, is_our_export=is_our_export):
-        return reason
-    return "" if is_our_export else read_error
+    if source is None or source.format != target:
+        return False
+    try:
+        request.read_files(source.at(path.parent if target == Tool.TERRAFORM else path))
+    except OtherClusterError:
+        return False
+    # The file has this cluster, yet ``same_cluster`` did not choose to edit it in place. For a YAML
+    # import, that means an export. Any other export starts with our title line.
+    is_yaml_import = source.text is not None
+    return is_yaml_import or has_title_line(file.data)
+
+
+def _describe_read_error(error: AdvisorError) -> str:
+    return f"It cannot be read as this cluster. {error.message}"
 
 
 def _explain_content(
-    request: ExportRequest, target: str, file: InputFile, *, is_our_export: bool
+    request: ExportRequest, target: str, file: InputFile, *, is_unedited_export: bool
 ) -> str:
-    """Say which other design, cluster or tool a file is for."""
-    try:
-        resolved = resolve(file.name)
-        if not resolved.foreign:
-            return f'It is the design "{resolved.design().name}".'
-        imported = resolved.read(request.catalog)
-    except AdvisorError as error:
-        return "" if is_our_export else f"It cannot be read as this cluster. {error.message}"
+    """Say which other design, cluster or tool a file is for. Raises ``AdvisorError``."""
+    resolved = resolve(file.name)
+    is_design_file = not resolved.foreign
+    if is_design_file:
+        return f'It is the design "{resolved.design().name}".'
+    imported = resolved.read(request.catalog)
     if other := describe_other_cluster(imported.design, request.design):
         return f"It defines {other}."
-    if is_our_export or (imported.source == target and has_title_line(file.data)):
+    if is_unedited_export:
         return ""
-    if imported.source != target:
-        return f"It defines the cluster for {imported.source}, not for {target}."
+    file_format = imported.source
+    if file_format != target:
+        return f"It defines the cluster for {file_format}, not for {target}."
+    if has_title_line(file.data):  # an export that was edited, or that someone else wrote
+        return ""
     return "The design was imported from other files, and cannot be edited into it."
 
 

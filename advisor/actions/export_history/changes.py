@@ -52,7 +52,7 @@ class ExportChanges:
 
     fields: tuple[FieldChange, ...] = ()
     fixed_fields: tuple[FieldChange, ...] = ()
-    """The changes that need a new cluster."""
+    """The changes of fields that are fixed at creation, and so need a new cluster."""
     replaced_groups: tuple[str, ...] = ()
     """The node groups whose nodes are replaced or removed."""
     losses: tuple[Loss, ...] = ()
@@ -83,15 +83,18 @@ def plan_export_update(
     """
     if export.design is None:
         return ExportUpdate(export, None, ExportChanges())
-    if earlier and not _compare_identity(earlier, export, export.design):
+    is_other_cluster = earlier and _list_identity_changes(earlier, export, export.design)
+    if earlier and not is_other_cluster:
         require_remaining_admin(earlier.design, export.design)
         export = keep_cluster_subnets(export, earlier, catalog)
         history = History(earlier.history, earlier.design, earlier_files)
-    elif is_first or earlier:  # a new cluster
+    elif is_first or is_other_cluster:  # without earlier entries, nothing counts as changed
         history = History(earlier_files=earlier_files)
-    else:  # the earlier exports left no record
+    else:  # no record: against an empty list of entries, everything counts as changed
         history = History(earlier=(), earlier_files=earlier_files)
     assert export.design is not None, "keeping the subnets keeps the design"
+
+    # The next calls, and add_steps below, record this export's resources and settings in history.
     transition = None
     if earlier and history.previous and list_groups_with_volumes(history.previous):
         transition = _build_transition(earlier, export, export.design, catalog)
@@ -107,6 +110,7 @@ def plan_export_update(
     updated = _replace_regions(export, {name: region.export for name, region in regions.items()})
     if plan is not None:
         updated = add_steps(updated, plan, history)
+        # The scripts also remove the add-ons and stacks that only earlier exports had.
         updated = add_retirement(updated, plan.retirement)
         updated = replace_texts(updated, plan.files)
     record = ExportRecord(
@@ -175,11 +179,12 @@ def describe_new_cluster(reasons: Sequence[str]) -> list[str]:
 def restrict_to_new_cluster(export: Export, reasons: Sequence[str]) -> Export:
     """Return ``export`` with the warning first, and no command that updates an earlier cluster."""
     plan = export.plan_change(get_own_files(export), History()) if export.plan_change else None
+    # A creation command that could update the earlier cluster gets a check in front of it.
     checks = plan.creation_checks if plan else {}
     title, *lines = export.header or (f"Export for {export.target}",)
     lines = [Command(f"{checks[line]} && {line}") if line in checks else line for line in lines]
     if folder_plan := add_first_steps(export).folder_plan:
-        # Only apply.sh can tell the new cluster from the earlier one.
+        # Only apply.sh can tell the two clusters apart, so there are no commands to paste.
         folder_plan = folder_plan._replace(new_cluster="\n".join(reasons))
         export = replace(export, folder_plan=folder_plan, render_creation=None)
     stop = "Creating the cluster fails while the earlier one exists. If a command fails, stop."
@@ -190,7 +195,9 @@ def restrict_to_new_cluster(export: Export, reasons: Sequence[str]) -> Export:
     return replace(_replace_regions(export, regions), header=header, change_steps=())
 
 
-def _compare_identity(earlier: ExportRecord, export: Export, design: Design) -> list[FieldChange]:
+def _list_identity_changes(
+    earlier: ExportRecord, export: Export, design: Design
+) -> list[FieldChange]:
     """Return the changes of the tool, name and Region, each of which means another cluster."""
     changes = (
         FieldChange("provisioner.tool", earlier.target, export.target),
@@ -216,7 +223,7 @@ def _compare_exports(
     earlier: ExportRecord, export: Export, design: Design, plan: ChangePlan | None, catalog: Catalog
 ) -> ExportChanges:
     """Return the changed fields, and what applying them does to a running cluster."""
-    if identity := _compare_identity(earlier, export, design):
+    if identity := _list_identity_changes(earlier, export, design):
         return ExportChanges(fixed_fields=tuple(identity))
     transition = _build_transition(earlier, export, design, catalog)
     fields = tuple(list_field_changes(transition.before, transition.after))
@@ -229,6 +236,7 @@ def _compare_exports(
     return ExportChanges(
         fields,
         replaced_groups=tuple(group.name for group in transition.groups if group.replaces_nodes),
+        # A new version has a notice of its own in the steps.
         losses=tuple(loss for loss in run_guards(transition) if loss.kind is not LossKind.VERSION),
         updates=transition.updates,
         risks=find_risks(transition) if fields else (),

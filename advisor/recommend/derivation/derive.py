@@ -22,7 +22,7 @@ def derive_design(
     """Return the design that follows from ``given``.
 
     Args:
-        from_scratch: False to change only the architecture and nodes of ``given.design``, in place.
+        from_scratch: False to start from ``given.design``, and change only architecture and nodes.
 
     Raises:
         UnschedulableWorkloadError: No possible node platform can run one of the workloads.

@@ -1,4 +1,4 @@
-"""Gives a design its nodes once its architecture is chosen, and explains their instance types.
+"""Gives a design its nodes once its architecture is chosen.
 
 ``advisor.sizing`` does the planning. This module tells it what is held, and checks two things: that
 the subnets have enough IP addresses, and that the pods fit in whichever order they arrive.
@@ -6,77 +6,49 @@ the subnets have enough IP addresses, and that the pods fit in whichever order t
 
 from __future__ import annotations
 
-from collections.abc import Collection
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.catalog.instance_types import find_cheaper_type
 from advisor.decisions.questions.zone_count import pin_node_groups
-from advisor.decisions.registry import find_node_group
-from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import (
-    COUNT_FIELDS,
     HELD_TYPES,
-    RULES_VERSION,
-    format_group_path,
-    has_derived_architecture,
-    list_given_fields,
 )
 from advisor.model.design import Design
 from advisor.model.queries.node_zones import count_zones, find_only_node_zone
-from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import EtcdTopology
 from advisor.plan.addresses.address_plan import count_missing_addresses
 from advisor.plan.network.pod_subnets import list_pod_subnets
-from advisor.plan.placement.simulation import CONFIRMING_ORDERS, list_size_checks, simulate_design
 from advisor.recommend.answers.given import Given
+from advisor.recommend.derivation.arrival_orders import add_nodes_for_all_arrival_orders
 from advisor.recommend.layouts import (
     compute_spot_share,
-    has_fixed_nodes,
-    has_plain_node_groups,
-    uses_spot,
 )
-from advisor.recommend.ranking.ordering import Criterion
-from advisor.recommend.stages import Choice
 from advisor.recommend.stages.choice import apply_choices
-from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR, choose_subnets
-from advisor.sizing.allowances import SAMPLE_PODS
+from advisor.recommend.stages.subnets import choose_subnets
 from advisor.sizing.counts import (
     price_node_groups,
     resize_node_groups,
     set_minimum_sizes,
     with_node_groups,
 )
-from advisor.sizing.group_roles import list_workers_first
 
 if TYPE_CHECKING:
     from advisor.sizing.group_layout import NodeTypes
 
 _LARGER_VCPUS: Final = (4, 8, 16, 32, 48, 64)
 """The node sizes to try, in order, while the subnets have too few addresses."""
-_GOOD_FIT_REASON: Final = (
-    "This type runs your pods at a low cost, and stays a good fit as their number changes."
-)
 
 
-class _PlannedNodes(NamedTuple):
+class PlannedNodes(NamedTuple):
     """A design with newly planned node groups."""
 
     design: Design
-    runner_up_type: str
-    """The workers' type at similar pod counts, if another is much cheaper here; else empty."""
-
-
-class _PreferredType(NamedTuple):
-    """The instance type that a node group gets without a budget or a shortage of IP addresses."""
-
-    name: str
-    lacks_addresses: bool
-    """Whether the group has another type, and the subnets are too small for this one."""
-    runner_up_type: str
-    """As in ``_PlannedNodes``."""
+    usual_type: str
+    """The type that suits similar numbers of pods, if the workers got another one that is much
+    cheaper for exactly these pods. Otherwise empty."""
 
 
 class NodeRequest(NamedTuple):
@@ -100,11 +72,11 @@ def size_nodes(design: Design, given: Given, request: NodeRequest, catalog: Cata
     """
     if given.holds_groups:
         return count_nodes_again(design, given, catalog)
-    planned = _plan_nodes(design, given, request, catalog).design
+    planned = plan_nodes(design, given, request, catalog).design
     if given.holds_types or _has_enough_addresses(planned, given, catalog):
         return planned
     for vcpus in _LARGER_VCPUS:
-        larger = _plan_nodes(design, given, request, catalog, vcpus).design
+        larger = plan_nodes(design, given, request, catalog, vcpus).design
         if _has_enough_addresses(larger, given, catalog):
             return larger
     return planned  # a rule reports the shortage
@@ -143,9 +115,9 @@ def _has_enough_addresses(design: Design, given: Given, catalog: Catalog) -> boo
     return not count_missing_addresses(with_new_subnets, catalog)
 
 
-def _plan_nodes(
+def plan_nodes(
     design: Design, given: Given, request: NodeRequest, catalog: Catalog, min_vcpus: int = 0
-) -> _PlannedNodes:
+) -> PlannedNodes:
     """Plan the node groups, with workers of at least ``min_vcpus``."""
     only_zone = find_only_node_zone(design) if design.control_plane.managed else None
     if not only_zone:
@@ -160,7 +132,7 @@ def _plan_nodes(
 
 def _plan_nodes_in_all_zones(
     design: Design, given: Given, request: NodeRequest, catalog: Catalog, min_vcpus: int
-) -> _PlannedNodes:
+) -> PlannedNodes:
     """Plan node groups across the design's AZs, with about the requested share of Spot."""
     from advisor.sizing.fleets import TypeRule, plan_fleets  # not needed for held node groups
 
@@ -185,7 +157,7 @@ def _plan_nodes_in_all_zones(
         planned = min(spot_designs, key=measure_share_difference)
     if design.origin.needs_all_orders:
         planned = add_nodes_for_all_arrival_orders(planned, catalog)
-    return _PlannedNodes(set_minimum_sizes(planned, catalog), options.usual_type)
+    return PlannedNodes(set_minimum_sizes(planned, catalog), options.usual_type)
 
 
 def _read_node_types(design: Design) -> NodeTypes:
@@ -194,169 +166,6 @@ def _read_node_types(design: Design) -> NodeTypes:
 
     by_group = tuple((pool.name, pool.instance_types[0]) for pool in design.nodes.pools)
     return NodeTypes(by_group, adds_prefixes=design.network.prefix_delegation)
-
-
-def depends_on_arrival_order(design: Design) -> bool:
-    """Return whether the arrival order of the pods can decide the number of nodes.
-
-    It cannot with Karpenter or Auto Mode, which launch a node for any Pending pod.
-    """
-    return bool(design.workload.shapes) and has_fixed_nodes(design)
-
-
-def add_nodes_for_all_arrival_orders(
-    design: Design, catalog: Catalog, keep: Collection[str] = ()
-) -> Design:
-    """Add nodes if pods stay Pending in any of the simulated random arrival orders.
-
-    The node groups named in ``keep`` are not resized.
-    """
-    if not depends_on_arrival_order(design):
-        return design
-    size, peak, lose_zone = list_size_checks(design)[0]
-    orders = count_confirming_orders(design)
-    verdict = simulate_design(
-        design, catalog, size=size, peak=peak, lose_zone=lose_zone, orders=orders
-    )
-    if verdict.fits is not False:
-        return design
-    resized = resize_node_groups(design, catalog, keep=keep, orders=CONFIRMING_ORDERS)
-    return max(design, resized, key=_count_desired_nodes)
-
-
-def _count_desired_nodes(design: Design) -> int:
-    return sum(pool.desired for pool in design.nodes.pools)
-
-
-def describe_missing_nodes(design: Design, catalog: Catalog) -> str:
-    """Return a warning if a derived design lacks nodes for some arrival order; else empty."""
-    if not has_derived_architecture(design):
-        return ""
-    grown = add_nodes_for_all_arrival_orders(design, catalog)
-    answers = []
-    for pool, grown_pool in zip(design.nodes.pools, grown.nodes.pools, strict=True):
-        for field in COUNT_FIELDS:
-            needed_count = getattr(grown_pool, field)
-            if needed_count > getattr(pool, field):
-                answers.append(f"--answer pool-{field}:{grown_pool.name}={needed_count}")
-    if not answers:
-        return ""
-    return (
-        f"Pods stay Pending on the running nodes in some of {CONFIRMING_ORDERS} random arrival "
-        f"orders. To add the missing nodes, run k8s-advisor ask with {' '.join(answers)}"
-    )
-
-
-def count_confirming_orders(design: Design) -> int:
-    """Return how many random arrival orders of its pods a design must pass."""
-    if uses_spot(design) and design.workload.pods > SAMPLE_PODS:
-        return 0  # it has the nodes of an On-Demand design, and so many pods are slow to simulate
-    return CONFIRMING_ORDERS
-
-
-def choose_instance_types(design: Design, group: str, catalog: Catalog) -> Choice | None:
-    """Return the recommended instance types of a node group, with the reason.
-
-    Return None if the user set up the groups in a way that planning does not reproduce.
-    """
-    pool = find_node_group(design, group)
-    if design.origin.exists:
-        reason = "The cluster exists, and another instance type would replace its nodes."
-        return Choice(list(pool.instance_types), reason, Criterion.KEEP)
-    is_derived = has_derived_architecture(design) and not any(
-        path.startswith(format_group_path(pool.name)) for path in list_given_fields(design)
-    )
-    has_earlier_types = (
-        design.origin.rules_version < RULES_VERSION or HELD_TYPES in design.origin.held
-    )
-    planned: NodePool | None = pool
-    if has_earlier_types or not is_derived:
-        planned = _plan_group_again(design, pool.name, catalog, is_derived=is_derived)
-    if planned is None:
-        return None
-    reason = _explain_instance_type(design, planned, catalog)
-    return Choice(list(planned.instance_types), reason, Criterion.COST)
-
-
-def _explain_instance_type(design: Design, group: NodePool, catalog: Catalog) -> str:
-    """Return the sentence that tells the user why a node group gets its instance type."""
-    is_main_group = group.name == list_workers_first(design, catalog)[0].name
-    if group.spot_percent and not (is_main_group or group.taints):
-        # A Spot group copies the size of the On-Demand workers, which may not be its cheapest.
-        return _GOOD_FIT_REASON
-    if group.taints or not is_main_group:
-        return "Among current instance types, this one runs these pods at the lowest cost."
-    chosen_type = group.instance_types[0]
-    preferred = _find_preferred_type(design, group, catalog)
-    if preferred.lacks_addresses:
-        return (
-            f"The subnets have too few IP addresses for {preferred.name} nodes at maximum size. "
-            "Fewer, larger nodes fit."
-        )
-    if preferred.name != chosen_type and design.goals.monthly_budget_usd is not None:
-        return (
-            "This type is the cheapest for exactly these pods. "
-            f"Without a budget, use {preferred.name}."
-        )
-    if preferred.name == chosen_type and preferred.runner_up_type:
-        return (
-            f"At exactly this size, it costs over 10% less than {preferred.runner_up_type}, "
-            "which is the better fit for slightly more or fewer pods."
-        )
-    return _GOOD_FIT_REASON
-
-
-def find_type_without_addresses(design: Design, catalog: Catalog) -> str:
-    """Return the smaller type that the workers gave up for lack of IP addresses; empty if none."""
-    groups = list_workers_first(design, catalog)
-    if not groups:
-        return ""
-    preferred = _find_preferred_type(design, groups[0], catalog)
-    current_type = catalog.instance_type(groups[0].instance_types[0])
-    preferred_type = catalog.instance_type(preferred.name)
-    is_smaller = current_type and preferred_type and preferred_type.vcpus < current_type.vcpus
-    return preferred.name if preferred.lacks_addresses and is_smaller else ""
-
-
-def _find_preferred_type(design: Design, group: NodePool, catalog: Catalog) -> _PreferredType:
-    """Return the type that ``group`` gets if neither a budget nor IP addresses limit it."""
-    current_type = group.instance_types[0]
-    request = NodeRequest(compute_spot_share(design, catalog))
-    try:
-        planned = _plan_nodes(design, _hold_subnets(design), request, catalog)
-    except AdvisorError:
-        return _PreferredType(current_type, lacks_addresses=False, runner_up_type="")
-    planned_group = _find_group(planned.design, group.name) or group
-    name = planned_group.instance_types[0]
-    lacks_addresses = name != current_type and count_missing_addresses(planned.design, catalog)
-    return _PreferredType(name, bool(lacks_addresses), planned.runner_up_type)
-
-
-def _find_group(design: Design, name: str) -> NodePool | None:
-    return next((pool for pool in design.nodes.pools if pool.name == name), None)
-
-
-def _hold_subnets(design: Design) -> Given:
-    """Return an input for planning in which only the subnet layout and the pod CIDR are held."""
-    values = {path: paths.get_plain(design, path) for path in (LAYOUT, POD_VPC_CIDR)}
-    return Given(design, frozenset(), values)
-
-
-def _plan_group_again(
-    design: Design, name: str, catalog: Catalog, *, is_derived: bool
-) -> NodePool | None:
-    """Return the group as it would be planned now; None if planning gives different groups."""
-    if not (is_derived or has_plain_node_groups(design)):
-        return None
-    request = NodeRequest(compute_spot_share(design, catalog))
-    try:
-        planned = size_nodes(design, _hold_subnets(design), request, catalog)
-    except AdvisorError:
-        return None
-    planned_names = [pool.name for pool in planned.nodes.pools]
-    if not is_derived and planned_names != [pool.name for pool in design.nodes.pools]:
-        return None
-    return _find_group(planned, name)
 
 
 def choose_control_plane_instances(design: Design, given: Given, catalog: Catalog) -> Design:

@@ -1,6 +1,12 @@
 """Applies answers, fixes and savings to a design.
 
 A derived design is built again around its held values. Any other design is changed in place.
+
+An answer can contradict an earlier one, which is then *set aside*, and restored if the later answer
+changes again. An answer that takes back the previous edit is a *withdrawal*.
+
+External etcd is the one answer that forces another tool: kops cannot build it, so the design moves
+to CloudFormation. ``_releases_forced_tool`` recognizes the way back, on which kops is restored.
 """
 
 from __future__ import annotations
@@ -136,7 +142,12 @@ def _find_design_before_last_edit(
     last_edit = applier.find_withdrawal(answer)
     if last_edit is None or last_edit.after != design:
         return None
-    return record_answer_in_design(last_edit.before, last_edit.before, answer)
+    return _mark_as_given(last_edit.before, answer)
+
+
+def _mark_as_given(design: Design, answer: Answer) -> Design:
+    """Record an answer that ``design`` already has, without any dependent change."""
+    return record_answer_in_design(before=design, after=design, answer=answer)
 
 
 def may_change_nodes(design: Design, answers: Answers, answer_context: AnswerContext) -> bool:
@@ -162,7 +173,8 @@ def _needs_budget_fit(
     They must if the amount has changed, or if the user repeats an amount that the design exceeds.
     This never applies to a running cluster.
     """
-    if not (answer_context.keeps_answers and follows_from_answers(design)):
+    is_new_derived_design = follows_from_answers(design)
+    if not (answer_context.keeps_answers and is_new_derived_design):
         return False
     last_fitted_usd = design.origin.fitted_usd
     for answer in answers:
@@ -190,6 +202,7 @@ class _Editor:
         self._context = context
         self._catalog = context.catalog
         self._answer_context = answer_context
+        self._derives_after_each_answer = answer_context.keeps_answers
         self._applier = AnswerApplier(context.evaluate, context.catalog, answer_context)
 
     def apply_answers(self, answers: Answers, *, must_fit_budget: bool) -> None:
@@ -204,6 +217,7 @@ class _Editor:
                 self.design = self._answer_question(self.design, answer)
             elif position == 0:
                 self._change_fields(answer)
+            # The derivation after an earlier fix may have made a part of this one already.
             elif remaining_changes := list_remaining_changes(self.design, answer):
                 self._change_fields(remaining_changes)
 
@@ -269,12 +283,14 @@ class _Editor:
 
         The answers that the question's earlier answer had displaced are restored first.
         """
-        keeps_answers = self._answer_context.keeps_answers
         before = restore_vpc(design, answer)
-        if keeps_answers or releases_tool:
+        if self._derives_after_each_answer or releases_tool:
             before = restore_answers(before, answer, self._derive)
         after = self._apply_answer(before, answer)
-        if keeps_answers or answer.decision.id in (*LOCATION_QUESTIONS, "etcd-topology"):
+        if self._derives_after_each_answer or answer.decision.id in (
+            *LOCATION_QUESTIONS,
+            "etcd-topology",
+        ):
             return set_answers_aside(before, after, answer, self._catalog)
         if answer.decision.path == FRAMEWORKS_FIELD:
             return update_baseline_answers(before, after, answer, self._catalog)
@@ -295,6 +311,7 @@ class _Editor:
     def _apply_in_place(self, design: Design, answer: Answer) -> Design:
         """Return ``design`` with only the answer and its dependent changes."""
         answered = self._applier.apply(design, answer)
+        # "fixed" has the answers that no other may change, by question ID and node group.
         is_autoscaler_fixed = ("autoscaler", None) in self._answer_context.fixed
         is_autoscaler_chosen = is_autoscaler_fixed or answer.decision.id == "autoscaler"
         if follows_from_answers(design) and not is_autoscaler_chosen:
@@ -302,14 +319,14 @@ class _Editor:
         undone_edit = self._applier.find_withdrawal(answer)
         if answer.decision.path == ETCD_TOPOLOGY and undone_edit and answered == undone_edit.before:
             # The earlier tool is back, which must not be recorded as a switch of tools.
-            return record_answer_in_design(answered, answered, answer)
+            return _mark_as_given(answered, answer)
         return record_answer_in_design(design, answered, answer)
 
     def _needs_derivation(self, design: Design, answer: Answer) -> bool:
         """Return whether the design must be derived again after the answer."""
         if not has_derived_architecture(design):
             return False
-        if self._answer_context.keeps_answers or _releases_forced_tool(design, answer):
+        if self._derives_after_each_answer or _releases_forced_tool(design, answer):
             return True
         # Another node platform needs newly planned node groups.
         is_switch = answer.decision.id == "autoscaler" and not answer.is_set_in(design)

@@ -15,8 +15,8 @@ from advisor.recommend.answers.given import AUTOSCALER, MANAGED, Given, Holder
 from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS
 from advisor.recommend.concessions import MOST_SPOT, SOME_SPOT
 from advisor.recommend.context import DerivationContext
+from advisor.recommend.derivation.arrival_orders import describe_missing_nodes
 from advisor.recommend.derivation.budget import fit_budget
-from advisor.recommend.derivation.nodes import describe_missing_nodes
 from advisor.recommend.derivation_result import Derivation
 from advisor.recommend.edits.edit import edit
 from advisor.recommend.layouts import uses_spot

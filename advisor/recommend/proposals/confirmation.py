@@ -17,7 +17,7 @@ from advisor.plan.placement.simulation import (
 )
 from advisor.recommend.answers.given import follows_from_answers
 from advisor.recommend.context import DerivationContext
-from advisor.recommend.derivation.nodes import (
+from advisor.recommend.derivation.arrival_orders import (
     count_confirming_orders,
     describe_missing_nodes,
 )

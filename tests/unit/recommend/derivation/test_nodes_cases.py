@@ -15,14 +15,14 @@ from advisor.recommend.answers.node_counts import (
     copy_node_counts,
     follow_changes,
 )
-from advisor.recommend.derivation import nodes
+from advisor.recommend.derivation import arrival_orders, nodes, type_advice
+from advisor.recommend.derivation.arrival_orders import count_confirming_orders
 from advisor.recommend.derivation.nodes import (
     NodeRequest,
     choose_control_plane_instances,
-    choose_instance_types,
-    count_confirming_orders,
     size_nodes,
 )
+from advisor.recommend.derivation.type_advice import choose_instance_types
 from advisor.recommend.edit_result import Edit
 from advisor.recommend.proposals import confirmation
 from advisor.sizing.allowances import SAMPLE_PODS
@@ -75,6 +75,7 @@ def sizer(monkeypatch):
 
     monkeypatch.setattr("advisor.sizing.fleets.plan_fleets", plan)
     monkeypatch.setattr(nodes, "count_missing_addresses", count_missing)
+    monkeypatch.setattr(type_advice, "count_missing_addresses", count_missing)
     return state
 
 
@@ -198,8 +199,12 @@ def test_held_node_groups_are_only_counted(sizer):
 def test_nodes_for_unlucky_orders(
     sizer, monkeypatch, changes, is_confirmed, fits, resized, desired
 ):
-    monkeypatch.setattr(nodes, "simulate_design", lambda *_, **__: SimpleNamespace(fits=fits))
-    monkeypatch.setattr(nodes, "resize_node_groups", lambda *_, **__: eks(sizes(3, resized, 12)))
+    monkeypatch.setattr(
+        arrival_orders, "simulate_design", lambda *_, **__: SimpleNamespace(fits=fits)
+    )
+    monkeypatch.setattr(
+        arrival_orders, "resize_node_groups", lambda *_, **__: eks(sizes(3, resized, 12))
+    )
     assert (
         size(eks(changes, {"origin.needs_all_orders": is_confirmed}), NodeRequest()).desired
         == desired
@@ -255,8 +260,10 @@ def test_confirming_the_nodes(monkeypatch, changes, fits, is_stored, desired, no
     def grow(design, *_, **__):
         return paths.replace(design, sizes(3, 4, 6))
 
-    monkeypatch.setattr(nodes, "simulate_design", lambda *_, **__: SimpleNamespace(fits=fits))
-    monkeypatch.setattr(nodes, "resize_node_groups", grow)
+    monkeypatch.setattr(
+        arrival_orders, "simulate_design", lambda *_, **__: SimpleNamespace(fits=fits)
+    )
+    monkeypatch.setattr(arrival_orders, "resize_node_groups", grow)
     monkeypatch.setattr(confirmation, "edit", lambda d, _, context: Edit(d, grow(d), context))
     design = mark(eks(pods(), sizes(3, 3, 6), changes))
     result = confirmation.confirm_nodes(design, get_derivation_context(), is_stored=is_stored)

@@ -3,7 +3,10 @@
 import pytest
 
 from advisor.catalog import bundled
-from advisor.recommend.derivation.nodes import choose_instance_types, find_type_without_addresses
+from advisor.recommend.derivation.type_advice import (
+    choose_instance_types,
+    find_type_without_addresses,
+)
 from tests.unit.recommend.start_answers import derive
 
 SMALL_VPC = {"network.vpc_cidr": "10.0.0.0/24"}
