@@ -7,14 +7,14 @@ from dataclasses import dataclass
 from typing import Final
 
 from advisor.catalog import Catalog
-from advisor.formats.aws.steps.cluster import EKS, connect_to_cluster
+from advisor.formats.aws.steps.cluster import EKS, connect_to_cluster, select_context
 from advisor.formats.aws.writing.resource_selection import NODE_JOIN_SECONDS
 from advisor.formats.exporting.cluster_steps.capacity import (
     Successor,
     select_nodes,
     wait_for_capacity,
 )
-from advisor.formats.exporting.cluster_steps.common import RUN_KUBECTL
+from advisor.formats.exporting.cluster_steps.common import RUN_KUBECTL, wait_for_success
 from advisor.formats.exporting.cluster_steps.older_nodes import DRAIN_OPTIONS
 from advisor.formats.exporting.history import NODE_GROUP
 from advisor.formats.steps.calls import (
@@ -57,7 +57,7 @@ class EksCommands:
 
     def _select_cluster(self) -> Call:
         """Return the call after which kubectl and Helm act on this cluster."""
-        return self.call_aws("eks update-kubeconfig", "--name", self.cluster)
+        return select_context(self.call_aws("eks update-kubeconfig", "--name", self.cluster))
 
     def upgrade_control_plane(self, minor: str) -> Step:
         """Return the step that upgrades the control plane and waits for the result."""
@@ -115,7 +115,7 @@ class EksCommands:
         update = ("--name", self.cluster, *scope, "--update-id", expand_variable("UPDATE"))
         return [
             self.call_aws(f"eks {command}", *words, query="update.id", into="UPDATE"),
-            _wait_for_success("update.status", self.call_aws("eks describe-update", *update)),
+            wait_for_success("update.status", self.call_aws("eks describe-update", *update)),
         ]
 
     def upgrade_addons(self, has_roles: Mapping[str, bool], minor: str) -> Iterator[Step]:
@@ -187,7 +187,7 @@ class EksCommands:
         """Return the step that waits for the latest instance refresh to end."""
         command = "autoscaling describe-instance-refreshes"
         describe = self.call_aws(command, "--auto-scaling-group-name", group)
-        wait = _wait_for_success("InstanceRefreshes[0].Status", describe)
+        wait = wait_for_success("InstanceRefreshes[0].Status", describe)
         return Step("Wait for the instance refresh", [wait], f"aws {command}")
 
     def restart_fargate_pods(self) -> Step:
@@ -226,7 +226,3 @@ class EksCommands:
 def describe_fargate_profile(name: str) -> Component:
     """Describe a Fargate profile in a plan that runs ``restart_fargate_pods``."""
     return Component(ComponentKind.FARGATE_PROFILE, name, "Each step recreates its pods.")
-
-
-def _wait_for_success(query: str, describe: Call) -> Call:
-    return call_function(EKS_UPGRADE, "wait_for_success", query, *describe.words)

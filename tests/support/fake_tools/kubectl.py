@@ -22,7 +22,7 @@ COMMAND_FLAGS = {
     "apply": "-f,--filename= --server-side --force-conflicts",
     "config current-context": "",
     "config use-context": "",
-    "config view": "--minify -o,--output=",
+    "config view": "--minify --raw -o,--output=",
     "create secret generic": "--from-file= --from-literal=",
     "create namespace": "--save-config",
     "create": "-f,--filename=",
@@ -78,6 +78,8 @@ class FakeKubectl:
             raise ToolError(
                 "error: rollout status is only available for RollingUpdate strategy type"
             )
+        if command == "config view" and "--raw" in flags:  # the user's own kubeconfig is empty
+            return "test https://API.test Q0E=" if "--kubeconfig" in flags else ""
         if "--local" in flags:
             return _run_offline(call, flags)
         for file in flags.get("--filename", ()):
