@@ -17,7 +17,6 @@ from typing import Any, NamedTuple
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import update_export_directory
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.eksctl.planner.access import name_entry_stack
@@ -25,7 +24,7 @@ from advisor.model import paths
 from advisor.model.design import Design
 from tests.support.control_plane import run_control_plane
 from tests.support.eksctl_oracle import remove_keys_after_0_215
-from tests.support.exported_folders import ANSWERS, answer_preset
+from tests.support.exported_folders import ANSWERS, answer_preset, update_export_directory
 from tests.support.go_oracles import build_oracle
 from tests.support.mock_aws import connect_to_mock, run_mock_aws
 from tests.support.programs import require_program

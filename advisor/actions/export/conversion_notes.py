@@ -20,7 +20,7 @@ def read_imported_text(original: OriginalFileText, catalog: Catalog) -> ImportRe
     """Read the copy of an imported file again; None if it is missing or no longer valid."""
     if original.text is None:
         return None
-    from advisor.formats.importer import import_file  # only imports need this
+    from advisor.formats.importer import import_file  # slow to import
 
     data = original.text.encode("utf-8", errors="surrogateescape")
     try:
@@ -37,7 +37,7 @@ def describe_unmodeled_settings(imported: ImportResult | None) -> str:
     names = list(dict.fromkeys(printable(name_imported_field(each), 120) for each in readings))
     if not names:
         return ""
-    rest = " k8s-advisor import -v lists them all." if names[_MAX_SETTINGS:] else ""
+    rest = " k8s-advisor import -v lists them all." if len(names) > _MAX_SETTINGS else ""
     return f"Not modeled, and so left out: {join_first(names, _MAX_SETTINGS)}.{rest}"
 
 

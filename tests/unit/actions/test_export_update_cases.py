@@ -7,18 +7,17 @@ from pathlib import Path
 import pytest
 
 from advisor import api
-from advisor.actions.export.folder import holds_export, update_export_directory
+from advisor.actions.export.folder import holds_export
 from advisor.actions.export.folder_files import _list_added_files
 from advisor.actions.export_history.added_zones import keep_cluster_subnets
 from advisor.actions.export_history.changes import (
     NEW_CLUSTER_FILE,
-    FieldChange,
     _list_files_in,
-    describe_difference,
     plan_export_update,
     restrict_to_new_cluster,
 )
 from advisor.actions.export_history.earlier_export import EarlierExport
+from advisor.actions.export_history.field_changes import FieldChange, describe_difference
 from advisor.actions.export_history.record import ExportRecord
 from advisor.actions.export_history.unwritten_fields import _needs_changed_file
 from advisor.actions.loading.exported_files import _add_creator_entry
@@ -39,7 +38,7 @@ from advisor.model.sections.declarations import Declarations, DeclaredAccessEntr
 from advisor.store.output_folder import RECORD
 from tests.contract.test_added_zone import AUTO_MODE, A, B, C, build
 from tests.support.existing_clusters import EKSCTL, KOPS, TERRAFORM
-from tests.support.exported_folders import answer_preset
+from tests.support.exported_folders import answer_preset, update_export_directory
 from tests.support.folder_previews import preview_export_directory
 from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import get_context
