@@ -1,10 +1,18 @@
 """Ingresses that share an ALB, also with the placeholder of an export."""
 
+from dataclasses import replace
+
 import pytest
 
+from advisor.catalog import bundled
 from advisor.formats.objects.fields import UNKNOWN
+from advisor.formats.workloads.totals import compute_totals
+from advisor.in_cluster.checks.ingress_groups import check_groups, find_redirect_port
+from advisor.in_cluster.cluster import JoinedCluster
+from advisor.in_cluster.load_balancers import list_load_balancers
+from tests.support.node_pools import collect
 from tests.support.tables import named_cases
-from tests.unit.in_cluster.test_exported_objects import INGRESS, find, ingress
+from tests.unit.in_cluster.test_exported_objects import INGRESS, build_design, find, ingress
 from tests.unit.in_cluster.test_targets import build
 
 HTTP, HTTPS = '[{"HTTP": 80}]', '[{"HTTPS": 443}]'
@@ -83,3 +91,23 @@ def test_the_advice_to_share_the_alb_names_every_edit(annotations, changes, need
     (problem,) = find("K8S-092", [own], changes | {"load_balancing.count": 1})
     assert "ingressClassName: shared-alb" in problem.remedy
     assert (f"listen-ports: '{HTTPS}'" in problem.remedy) is needs_https
+
+
+def join(objects):
+    inventory = compute_totals(collect(objects), allow_empty=True).inventory
+    return JoinedCluster(build_design(TLS), inventory, bundled())
+
+
+@pytest.mark.parametrize("unapplied", ["", "a", "web"])
+def test_a_conflict_is_proven_only_if_both_are_applied(unapplied):
+    cluster = join([REDIRECTING, ingress("alb", **OWN_GROUP)])
+    members = [
+        each._replace(source=replace(each.source, is_applied=each.source.name != unapplied))
+        for each in list_load_balancers(cluster)
+    ]
+    assert [each.is_proven for each in check_groups(cluster, members)] == [not unapplied]
+
+
+def test_an_annotation_redirects_even_if_the_class_is_unknown():
+    (balancer,) = list_load_balancers(join([REDIRECTING]))
+    assert find_redirect_port(balancer._replace(parameters=None)) == "443"

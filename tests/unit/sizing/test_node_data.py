@@ -6,7 +6,10 @@ from advisor import presets
 from advisor.actions.loading.workload import apply_workload
 from advisor.availability.parameters import Parameters
 from advisor.catalog import bundled
+from advisor.formats.workloads.merging import merge_shapes
 from advisor.formats.workloads.totals import compute_totals
+from advisor.model import paths
+from advisor.model.sections.shapes import PodShape
 from advisor.plan.placement.storage_needs import list_storage_needs
 from advisor.scenarios.assessment import assess_failure
 from advisor.scenarios.cluster import RunningCluster
@@ -83,10 +86,12 @@ def test_a_claim_of_a_static_volume(sources, bound_to, kind):
     assert (shape.ebs_volumes, totals.volumes_gib) == ((0, 0) if kind else (1, 400))
 
 
-def run_database(path=MYSQL, replicas=1):
+def run_database(path=MYSQL, replicas=1, changes=None):
     workload = read_database([mount("hostPath", path)], "StatefulSet", replicas)
     design = apply_workload(presets.load("eks-standard"), workload, bundled())
-    return RunningCluster(design, bundled(), Parameters.bundled().base)
+    return RunningCluster(
+        paths.replace(design, changes or {}), bundled(), Parameters.bundled().base
+    )
 
 
 @pytest.mark.parametrize("failed", ["node:workers/eu-central-1a/1", "zone:eu-central-1a"])
@@ -109,3 +114,36 @@ def test_other_pods_lose_no_only_copy(path, replicas):
     result = assess_failure(run_database(path, replicas), ["zone:eu-central-1a"])
     assert result.workloads.failover_seconds
     assert DATA not in {state.name for state in result.states}
+
+
+def test_an_impaired_az_loses_no_data():
+    cluster = run_database(changes={"control_plane.zonal_shift": True})
+    result = assess_failure(cluster, ["degraded:eu-central-1a"])
+    outcomes = {state.name: state.impact.outcome for state in result.states}
+    assert (outcomes["default/db"], DATA in outcomes) == (Outcome.DEGRADED, False)
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        "/var/lib/postgresql",
+        "/var/lib/postgresql/data",
+        "/data/db",
+        "/bitnami/mongodb",
+        "/var/lib/influxdb2",
+    ],
+)
+def test_the_directories_of_common_databases(path):
+    assert read_database([mount("emptyDir", path)]).workloads[0].shape.data_on_node == "emptyDir"
+
+
+def test_merged_workloads_keep_their_storage():
+    storage = {
+        "host_path_volumes": 1,
+        "data_on_node": "hostPath",
+        "local_volume_gib": 5,
+        "other_provisioners": ("topolvm.io",),
+        "undefined_storage_classes": ("fast",),
+    }
+    (merged,) = merge_shapes([PodShape(name=f"shop/{n}", **storage) for n in "ab"], limit=1)
+    assert (merged.replicas, merged.model_dump(include=set(storage))) == (2, storage)
