@@ -17,7 +17,7 @@ _DATA_DIRECTORIES: Final = frozenset(
         "/var/lib/rabbitmq", "/var/opt/mssql",
     }
 )  # fmt: skip
-"""The defaults of common container images. They also identify an image that was renamed."""
+"""The defaults of common container images (unverified). They also identify a renamed image."""
 _IMAGES_WITH_PLAIN_DIRECTORY: Final = frozenset({"minio", "neo4j", "redis", "valkey"})
 """These use /data, which alone does not identify a database."""
 _SETTINGS_VOLUMES: Final = frozenset({"configMap", "downwardAPI", "projected", "secret"})
