@@ -54,8 +54,8 @@ EDITS = (
 )
 FILTERS = r"(awk|base64|cut|diff|grep|jq|od|openssl pkey|sha256sum|tail|tr|k8s-advisor check)\b"
 """The rest of a pipe runs in any case. These only print."""
-CONDITIONS = "grep -qE .*InProgress"
-"""Its failure ends the polling, and the status is checked afterwards."""
+CONDITIONS = "grep -qE .*InProgress|sort -C"
+"""A failure is an answer: it ends the polling before the status is checked, or picks a warning."""
 REMOVE_TEMPORARY_FILE = "rm -f 1"
 UNDO = {
     "eksctl create cluster": "eksctl utils update-cluster-vpc-config .*--public-access=false",

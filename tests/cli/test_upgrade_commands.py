@@ -116,7 +116,10 @@ def test_every_printed_advisor_command_runs(run, arguments):
         done = run(*command)
         assert done.code == 0, (command, done.err)
         for following in printed(done.err.replace("run: ", "\n"), "k8s-advisor"):
-            assert run(*following).code == 0, following
+            if following[0].endswith("/"):  # the wizard needs a terminal, and ask opens the same
+                assert run("ask", *following, "--in-place", "--no-input").code == 0, following
+            else:
+                assert run(*following).code == 0, following
 
 
 def test_version_is_never_assumed(run):

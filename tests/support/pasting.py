@@ -21,7 +21,8 @@ SCRIPT = "script"
 _PROGRAMS = (
     "aws awk base64 basename cat clusterawsadm clusterctl cp curl cut date diff eksctl envsubst "
     "grep head helm hostname install jq k8s-advisor kops kubeadm kubectl mkdir mktemp modprobe od "
-    "openssl patch rm sed seq sha256sum sleep sudo swapoff sysctl systemctl tail terraform tofu tr"
+    "openssl patch rm sed seq sha256sum sleep sort sudo swapoff sysctl systemctl tail terraform "
+    "tofu tr"
 )
 _FILE_REDIRECTION = re.compile(r'([<>] ?)(?:[\w-]*[./][\w./-]+|(?<= )"\$\d")')
 """The blocks for nodes write to /etc."""
