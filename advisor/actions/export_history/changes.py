@@ -133,7 +133,7 @@ def _plan_region_updates(
     *,
     is_first: bool,
 ) -> dict[str, ExportUpdate]:
-    """Plan the update of each additional Region's cluster, which has a history of its own."""
+    """Plan the update of each additional Region's cluster, which has a separate history."""
     return {
         name: plan_export_update(
             region,
@@ -236,7 +236,7 @@ def _compare_exports(
     return ExportChanges(
         fields,
         replaced_groups=tuple(group.name for group in transition.groups if group.replaces_nodes),
-        # A new version has a notice of its own in the steps.
+        # A new version has a separate notice in the steps.
         losses=tuple(loss for loss in run_guards(transition) if loss.kind is not LossKind.VERSION),
         updates=transition.updates,
         risks=find_risks(transition) if fields else (),

@@ -67,7 +67,7 @@ def widen_change(before: Design, after: Design, change: FieldChange) -> FieldCha
         item = change.path[: change.path.rindex("].") + 1]
         if None in (paths.find_plain(before, item), paths.find_plain(after, item)):
             return read_difference(before, after, item)
-    if name_field(change.path) != change.path:  # the field has a title of its own
+    if name_field(change.path) != change.path:  # the field has a title
         return change
     parent = change.path
     while parent := parent.rpartition(".")[0]:

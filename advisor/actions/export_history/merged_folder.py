@@ -132,7 +132,7 @@ def _has_only_generated(
     merged_texts: Sequence[str],
     generated_texts: Sequence[str],
 ) -> bool:
-    """Return whether nobody has added or removed any of the lines or words that ``count`` finds."""
+    """Return whether the merged texts have only generated lines or words, and lack none."""
     versions = [count(text) for text in generated_texts]
     return all(_is_generated(count(text), versions) for text in merged_texts)
 

@@ -1,4 +1,4 @@
-"""Decide whether a folder's earlier export was never deployed, judging by its placeholders.
+"""Decide whether a folder's earlier export was never deployed, from its placeholders.
 
 A placeholder is an example value that the user must replace. An export that has any is a draft.
 """
