@@ -51,7 +51,7 @@ def iter_manifest_needs(
             by_rule.setdefault(finding.rule, []).append(finding)
     for rule, findings in by_rule.items():
         names = (each.name for each in checked.problems if each.check == rule and each.name)
-        yield _describe_findings(findings, tuple(names))
+        yield _describe_findings(findings, tuple(dict.fromkeys(names)))
     if checked.unchecked_workloads:
         unchecked = tuple(checked.unchecked_workloads)
         cause = "the security settings or the namespace of the pods are unknown"

@@ -1,5 +1,9 @@
 """Errors, and the findings about what an object lacks, become open needs of a proposal."""
 
+from copy import deepcopy
+
+import pytest
+
 from advisor import api, presets
 from advisor.actions.manifest_needs import iter_manifest_needs
 from advisor.formats.workloads.totals import compute_totals
@@ -24,12 +28,16 @@ def test_warnings_about_the_design_are_left_to_check():
     assert list_needs([pods()], {"load_balancing.readiness_gates": False}) == {}
 
 
-def test_an_error_is_shown_with_its_object():
-    need = list_needs([*GROUP, SERVICE, pods(app="other", name="a", kind="Job")])["K8S-025"]
+@pytest.mark.parametrize("has_two_default_backends", [False, True])
+def test_an_error_is_shown_with_its_object(has_two_default_backends):
+    store, admin = deepcopy(GROUP)
+    if not has_two_default_backends:
+        del store["spec"]["defaultBackend"]
+    need = list_needs([store, admin, SERVICE, pods(app="other", name="a", kind="Job")])["K8S-025"]
     title = load_check_definitions()["K8S-025"]["title"]
     assert (need.need, need.workloads) == (f'the check "{title}"', ("shop/admin",))
     assert need.cause.startswith('Ingress "shop/admin"')
-    assert "other findings" not in need.remedy
+    assert ("other findings" in need.remedy) is has_two_default_backends
 
 
 def test_findings_of_one_check_are_shown_once():
