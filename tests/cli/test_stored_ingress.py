@@ -100,7 +100,7 @@ def test_a_saved_copy_of_a_preset_keeps_them_too_unless_it_was_fixed(run, home, 
     save_copy()
     notice = run("export", "eksctl", "a", "-o", "out/").err
     assert "The folder keeps" in notice
-    assert "stay internet-facing by default" in notice
+    assert "keeps an unsafe default (LB-025)" in notice
     assert read_defaults(folder_file) == EARLIER
 
     file.write_text(stored)
@@ -118,13 +118,17 @@ def test_an_import_keeps_the_defaults_of_its_design_and_of_its_folder(run, home,
     text = export("eksctl", "eks-standard").text
     (tmp_path / "own.yaml").write_text(text)
     run("import", "own.yaml", "--name", "stored")
+    choice = "load_balancing.controller=aws-lbc"  # the file has only its IAM role
     file = home / "designs/stored.yaml"
     file.write_text(write_design(paths.replace(read_design(file.read_text(), "design"), EARLIER)))
+    run("ask", "stored", "--no-input", "--answer", choice)
     run("export", "eksctl", "stored", "-o", "old/")
     assert read_scheme("old") == "internet-facing"
 
     assert "The folder keeps" in run("export", "eksctl", "own.yaml", "-o", "old/").err
-    run("export", "eksctl", "own.yaml", "-o", "new/")
+    run("import", "own.yaml", "--name", "fresh")
+    run("ask", "fresh", "--no-input", "--answer", choice)
+    run("export", "eksctl", "fresh", "-o", "new/")
     assert (read_scheme("old"), read_scheme("new")) == ("internet-facing", None)
 
 

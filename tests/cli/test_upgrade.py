@@ -102,7 +102,7 @@ def test_one_step_is_made_in_place_and_the_next_plan_begins_there(run: Run, file
 def test_all_steps_go_into_a_folder_with_a_readme(run: Run, files: Path) -> None:
     assert run("upgrade", "kops.yaml", "-o", "way").code == 0
     names = sorted(each.name for each in (files / "way").iterdir())
-    assert names[:3] == [".k8s-advisor-files", "01-1.31.sh", "01-1.31.yaml"]
+    assert names[:4] == [".gitignore", ".k8s-advisor-files", "01-1.31.sh", "01-1.31.yaml"]
     assert "04-stop-1.33.yaml" in names
     readme = (files / "way" / "README.md").read_text()
     assert all(

@@ -46,7 +46,7 @@ def test_the_recommended_folder_is_small(tmp_path: Path, tool: str | None, targe
     write_export_directory(exported, tmp_path)
     files = {path: path.read_text() for path in tmp_path.rglob("*") if path.is_file()}
     bash = "".join(text for path, text in files.items() if path.suffix == ".sh")
-    assert len(files) <= 24
+    assert len(files) <= 25
     short = {path.name for path, text in files.items() if text.count("\n") <= 10}
     # Without system nodes to select, this chart needs only seven values.
     assert short <= {

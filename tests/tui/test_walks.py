@@ -99,7 +99,9 @@ def rules(catalog):
 
 
 @pytest.fixture
-def start(wizard, catalog, rules):
+def start(wizard, catalog, rules, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)  # a long absolute path would push the command off the screen
+
     @asynccontextmanager
     async def run(preset, changes=None, **fields):
         app = wizard(
@@ -126,7 +128,7 @@ async def test_kops_in_three_azs_with_own_buckets(start, tmp_path):
         await user.enter("Acme", then="expected an S3 URI")
         await user.enter("acme-state", then="bucket that publishes")
         await user.enter("s3://acme-oidc", then=ASKS_DOMAIN)
-        await user.enter_last_values(tmp_path / "out")
+        await user.enter_last_values("out")
         written = await user.write_export(tmp_path / "out")
     assert "configBase: s3://acme-state/prod-kops" in written
     assert all(f"zone: eu-central-1{letter}" in written for letter in "abc")
@@ -150,7 +152,7 @@ async def test_five_external_etcd_members_in_cloudformation_compared_with_kops(
         await user.enter_name("prod-ext")
         await user.enter(OFFICE, then="bucket that publishes")
         await user.enter("s3://acme-oidc", then=ASKS_DOMAIN)
-        await user.enter_last_values(tmp_path / "out")
+        await user.enter_last_values("out")
         written = await user.write_export(tmp_path / "out")
         await user.press("s c", then="Compare prod-ext with")
         await user.enter("prod-kops", then="Choose prod-kops:")
@@ -185,7 +187,7 @@ async def test_eksctl_in_an_existing_vpc_with_a_tainted_gpu_group(start, tmp_pat
         await user.enter_name("prod-eks", then="─ Subnets")
         await user.press("enter", then="─ API allowlist")
         await user.enter(OFFICE, then=ASKS_DOMAIN)
-        await user.enter_last_values(tmp_path / "out")
+        await user.enter_last_values("out")
         written = await user.write_export(tmp_path / "out")
         assert user.design.nodes.pools[1].instance_types == ("g5.xlarge",)
     for expected in ("eksctl.io/", VPC, "subnet-0123456789abcdef6", "key: nvidia.com/gpu"):

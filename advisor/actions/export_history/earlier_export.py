@@ -62,9 +62,10 @@ class EarlierExport:
         if self.files:
             for digests in self.files.digests.values():
                 names += digests
-        for pattern in _STACK_TEMPLATES:
-            paths = (*self.folder.glob(pattern), *self.folder.glob(f"{REGIONS_FOLDER}*/{pattern}"))
-            names += (path.relative_to(self.folder).as_posix() for path in paths)
+        for cluster_folder in ("", f"{REGIONS_FOLDER}*/"):
+            for pattern in _STACK_TEMPLATES:
+                paths = self.folder.glob(cluster_folder + pattern)
+                names += (path.relative_to(self.folder).as_posix() for path in paths)
         return names
 
 
