@@ -41,6 +41,9 @@ ANSWER_FIELDS: Final = {
 }
 """The design field behind each placeholder that stands for a missing answer."""
 
+WIREGUARD_PORTS: Final = {Cni.CALICO: 51_820, Cni.CILIUM: 51_871}
+ESP_PROTOCOL: Final = "50"
+"""The IP protocol of IPsec."""
 HUBBLE_PORT: Final = 4244
 """The host port on which Cilium serves the flows of its node."""
 

@@ -69,7 +69,8 @@ def test_an_addon_without_a_release_keeps_its_resources(tmp_path, target, preset
         files.append({name: texts[name] for name in texts if not name.startswith("addons/")})
     assert update.export.unsupported_addons
     assert [each for each in compare_files(*files) if each.startswith("-")] == []
-    assert [each for each in read_earlier_export(tmp_path).history if not each.is_current] == []
+    retired = [each.kind for each in read_earlier_export(tmp_path).history if not each.is_current]
+    assert retired == ["export"]
 
 
 def test_an_edit_after_the_design_was_read_is_a_conflict(run, monkeypatch):

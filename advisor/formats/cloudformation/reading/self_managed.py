@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from shlex import split
 from typing import Final
 
-from advisor.addons.cluster import CILIUM_HOPS_TO_IMDS, HUBBLE_PORT
+from advisor.addons.cluster import CILIUM_HOPS_TO_IMDS, ESP_PROTOCOL, HUBBLE_PORT, WIREGUARD_PORTS
 from advisor.errors import DocumentError
 from advisor.formats.aws.declarations.node_groups import has_autoscaler_tag
 from advisor.formats.aws.declarations.recorder import DeclarationRecorder
@@ -46,6 +46,7 @@ from advisor.model.vocabulary import (
     ApiDns,
     ApiLoadBalancer,
     Cni,
+    Encryption,
     EtcdTopology,
     LoadBalancerController,
     Logging,
@@ -472,6 +473,21 @@ def _infer_cni(context: ResourceImport, cluster: DocumentView, template: AwsReso
     context.record.infer("network.cni", network.value, cluster.place, reason)
     if network is Cni.CILIUM:
         _infer_hubble(context)
+        _infer_cilium_encryption(context)
+
+
+def _infer_cilium_encryption(context: ResourceImport) -> None:
+    """Record the encryption between pods that a rule between the nodes allows."""
+    for rule in context.resources.find_by_type("AWS::EC2::SecurityGroupIngress"):
+        if rule.get("FromPort").integer() == WIREGUARD_PORTS[Cni.CILIUM]:
+            encryption = Encryption.WIREGUARD
+        elif rule.get("IpProtocol").value == ESP_PROTOCOL:
+            encryption = Encryption.IPSEC
+        else:
+            continue
+        reason = "the nodes allow its traffic"
+        context.record.infer("network.encryption", encryption.value, rule.place, reason)
+        return
 
 
 def _infer_hubble(context: ResourceImport) -> None:

@@ -5,7 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
-from advisor.addons.cluster import HUBBLE_PORT, NODE_EXPORTER_PORT, runs_prometheus
+from advisor.addons.cluster import (
+    ESP_PROTOCOL,
+    HUBBLE_PORT,
+    NODE_EXPORTER_PORT,
+    WIREGUARD_PORTS,
+    runs_prometheus,
+)
 from advisor.formats.aws.writing import iam_policies as policies
 from advisor.formats.aws.writing.addons.statements import build_addon_statements
 from advisor.formats.aws.writing.iam_policies import (
@@ -63,8 +69,6 @@ _PARAMETER_ARN: Final = "arn:${AWS::Partition}:ssm:${AWS::Region}:${AWS::Account
 _KUBELET: Final = 10_250
 _OVERLAYS: Final = (("VXLAN of Calico", 4789), ("VXLAN of Cilium and Flannel", 8472))
 _CILIUM_HEALTH: Final = 4240
-_WIREGUARD: Final = {Cni.CALICO: 51_820, Cni.CILIUM: 51_871}
-_ESP: Final = "50"
 _MANAGED: Final = ("AmazonSSMManagedInstanceCore", "AmazonEC2ContainerRegistryPullOnly")
 _CONTROLLERS: Final = ("aws-load-balancer-controller", "cluster-autoscaler")
 GRANTED_ADDONS: Final = frozenset(
@@ -113,9 +117,9 @@ def _list_optional_node_ports(design: Design) -> Iterator[tuple[str, int | None,
     """Yield the description, port and protocol of what only some designs send between nodes."""
     network = design.network
     if network.encryption == Encryption.IPSEC and network.cni == Cni.CILIUM:
-        yield "IPsec", None, _ESP
-    if network.encryption == Encryption.WIREGUARD and network.cni in _WIREGUARD:
-        yield "WireGuard", _WIREGUARD[network.cni], "udp"
+        yield "IPsec", None, ESP_PROTOCOL
+    if network.encryption == Encryption.WIREGUARD and network.cni in WIREGUARD_PORTS:
+        yield "WireGuard", WIREGUARD_PORTS[network.cni], "udp"
     if network.hubble and network.cni == Cni.CILIUM:
         yield "Hubble", HUBBLE_PORT, "tcp"
     if runs_prometheus(design):
@@ -153,7 +157,7 @@ def _build_internal_ingress_rules(draft: KubeadmDraft) -> dict[str, Value]:
             to,
             "from",
             source,
-            str(port or ("esp" if kind == _ESP else "all")),
+            str(port or ("esp" if kind == ESP_PROTOCOL else "all")),
             kind if kind == "udp" else "",
         ): build_cfn_resource(
             "AWS::EC2::SecurityGroupIngress",

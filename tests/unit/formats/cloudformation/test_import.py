@@ -416,3 +416,10 @@ def test_the_edited_template_says_what_was_asked_for(changes: dict[str, Any]) ->
 
 def parsed(text: str) -> dict[str, Any]:
     return parse_documents(text, name="template.yaml").documents[0]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("encryption", ["wireguard", "ipsec", "none"])
+def test_a_stack_with_cilium_shows_its_pod_encryption(encryption):
+    design = paths.replace(presets.load("ha-kops"), {"network.encryption": encryption})
+    assert imported(exported(design)).design.network.encryption == encryption
