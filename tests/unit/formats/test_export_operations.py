@@ -237,7 +237,7 @@ def test_nothing_applies_the_files_that_an_earlier_export_left(tmp_path: Path) -
     written = write_export_directory(export_preset("terraform", "eks-auto", bare), tmp_path)
     left = set(earlier.files) - set(written.files)
     assert {"addons/gitops/velero.yaml", "aws/backups.yaml"} <= left
-    assert list(written.leftovers) == sorted(left)
+    assert list(written.moved) == sorted(left)
     assert not any(name.endswith((".sh", ".tf")) for name in left)
     assert "resource" not in (tmp_path / "controllers.tf").read_text()
     acting = "".join(
