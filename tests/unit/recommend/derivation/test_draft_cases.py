@@ -368,9 +368,17 @@ def test_a_fallback_names_what_ruled_out_the_better_choice(answers, question, va
 def test_name_obstacle(cause, obstacle, reason):
     better = Answer(get_question("autoscaler"), "karpenter")
     ruled_out = RuledOut(better, obstacle) if obstacle else None
-    named = name_obstacle(Choice("none", "Own.", presumed_cause=cause), ruled_out)
+    given = give({"upgrades.nodes": "none"})
+    named = name_obstacle(Choice("none", "Own.", presumed_cause=cause), ruled_out, given)
     sentence = 'Your answer to "Node upgrade method" rules out Karpenter.'
     assert named.reason == reason.format(ruled_out=sentence)
+
+
+def test_a_held_value_that_was_not_given_is_not_called_an_answer():
+    given = give({"workload.pods": 200, "upgrades.nodes": "none"})
+    held = frozenset({"upgrades.nodes"})
+    choice = build(replace(given, fields=given.fields - held, held=held)).choices["autoscaler"]
+    assert choice.reason == 'The current value of "Node upgrade method" rules out Karpenter.'
 
 
 def test_a_choice_that_would_leave_an_answer_unused_names_it():
