@@ -51,10 +51,7 @@ class ExportedFolder:
     @property
     def retired_files(self) -> list[str]:
         """The files of earlier exports that the last one does not have."""
-        match self.record.export:
-            case {"retired_files": str(names)}:
-                return names.splitlines()
-        return []
+        return _list_retired_files(self.record)
 
     def cache_key(self) -> tuple[str | bytes, ...]:
         """Return everything about the folder that can affect a result."""
@@ -105,10 +102,17 @@ def _read_if_present(path: Path, access: DiskAccess) -> bytes | None:
 def list_dropped_files(path: Path, access: DiskAccess) -> list[Path]:
     """Return the cluster files and manifests that only earlier exports to a folder had."""
     record = parse_folder_record(_read_if_present(path / RECORD, access) or b"")
-    match record and record.export:
-        case {"retired_files": str(names), "target": target}:
+    match record:
+        case FolderRecord(export={"target": target}):
             # Terraform reads every file of its root module, whoever wrote it.
             suffixes = (".yaml",) if target == "terraform" else (".yaml", ".tf")
-            own = (name for name in names.splitlines() if not name.startswith("regions/"))
-            return [path / name for name in own if name.endswith(suffixes)]
+            names = [name for name in _list_retired_files(record) if name.endswith(suffixes)]
+            return [path / name for name in names if not name.startswith("regions/")]
+    return []
+
+
+def _list_retired_files(record: FolderRecord) -> list[str]:
+    match record.export:
+        case {"retired_files": str(names)}:
+            return names.splitlines()
     return []
