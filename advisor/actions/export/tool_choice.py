@@ -196,14 +196,14 @@ def _is_ruled_out(decision: Decision, answer: object, before: Design, after: Des
 
 
 def _find_added_nat_gateways(label: str, row: OptionRow) -> Obstacle | None:
-    """Return the obstacle if the tool builds more NAT gateways than the user chose.
+    """Return the obstacle if the tool builds more NAT gateways than the design has.
 
     Cluster API accepts the answer of a single NAT gateway, but builds one in each AZ.
     """
     if row.evaluation is None or row.baseline.design.network.nat.mode is not NatMode.SINGLE:
         return None
     built = row.evaluation.plan.resources.count(ResourceKind.NAT_GATEWAY)
-    explanation = f"{label} would create {built} NAT gateways, but you chose a single one."
+    explanation = f"{label} would create {built} NAT gateways, but the design has a single one."
     return Obstacle("adds NAT gateways", explanation) if built > 1 else None
 
 

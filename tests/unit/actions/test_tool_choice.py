@@ -156,7 +156,7 @@ def test_no_tool_wins_by_building_more_nat_gateways_than_were_chosen(context, pr
     obstacles, recommendation = assess_all(session)
     assert obstacles["capa"] == (
         "adds NAT gateways",
-        "Cluster API would create 3 NAT gateways, but you chose a single one.",
+        "Cluster API would create 3 NAT gateways, but the design has a single one.",
     )
     assert recommendation.target == recommended
     assert assess_target(session, "capa").result == "deferred"
