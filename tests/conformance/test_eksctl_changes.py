@@ -1,6 +1,6 @@
 """The real eksctl, AWS CLI and kubectl run apply.sh against an AWS mock on loopback.
 
-eksctl sleeps for 150 seconds while it creates a cluster, so all clusters are created at once.
+eksctl sleeps for 150 seconds while it creates a cluster, so several are created at once.
 """
 
 from __future__ import annotations
@@ -35,6 +35,8 @@ pytestmark = [
     pytest.mark.needs("go", "aws", "kube-apiserver", "kubectl", "helm"),
 ]
 
+PARALLEL_CREATIONS = 6
+"""With all clusters at once on two cores, kubectl times out while it waits for its token."""
 EXPORT_LOCK = Lock()
 REGION = "eu-central-1"
 WORKERS = {
@@ -209,9 +211,12 @@ def clusters(account, request):
     """Futures for the clusters that the selected tests name in their parameters."""
     items = (item for item in request.session.items if item.module is request.module)
     names = [item.callspec.params["name"] for item in items if "clusters" in item.fixturenames]
-    wanted = {f"a-{name}": {} for name in names}
-    wanted |= {f"b-{name}": EDITS[name] for name in names if name in EDITS}
-    with ThreadPoolExecutor(len(wanted)) as pool:
+    wanted = {}
+    for name in names:
+        wanted[f"a-{name}"] = {}
+        if name in EDITS:
+            wanted[f"b-{name}"] = EDITS[name]
+    with ThreadPoolExecutor(PARALLEL_CREATIONS) as pool:
         yield {
             name: pool.submit(Cluster(account, name).create, edit) for name, edit in wanted.items()
         }
