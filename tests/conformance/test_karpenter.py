@@ -225,6 +225,20 @@ def test_planned_node_pool_costs_the_estimate_and_survives_an_az_outage(pods, le
     assert_cost_and_goal(design, launch_cluster(design, manifests, at_once=True))
 
 
+_HAS_NO_MARGIN = pytest.mark.xfail(
+    strict=True,
+    reason="The planned nodes have no margin. Karpenter adds a small node to the first AZ, and two "
+    "pods then need a new node when that AZ fails.",
+)
+
+
+@pytest.mark.parametrize("at_once", [True, pytest.param(False, marks=_HAS_NO_MARGIN)])
+def test_a_node_pool_whose_nodes_are_full_costs_the_estimate_and_survives(at_once):
+    design = plan_node_pools(196, 39.2, 78.4)
+    manifests = [build_deployment("web", 196, "200m", "410Mi", spread=ZONE_LABEL)]
+    assert_cost_and_goal(design, launch_cluster(design, manifests, at_once=at_once))
+
+
 @pytest.mark.parametrize("pods", [100, 250, 500])
 def test_planned_node_pool_also_protects_an_application_without_a_spread(pods):
     changes = {"workload.applications": [{"name": "web", "replicas": pods}]}

@@ -13,6 +13,7 @@ import math
 from bisect import bisect_left
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
+from itertools import permutations
 from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog
@@ -136,6 +137,7 @@ class _SpareSizer:
         self._pool = pool
         self._placement = placement
         self._template = next(each for each in normal.templates if each.group == pool.name)
+        self._pods_by_zone = {zone: _list_pods_in(zone, placement) for zone in self._template.zones}
         self._addons = [pods for pods in normal.addons if count_pods_per_node(pods, self._template)]
         self._addon_cpu = sum(pods.replicas * pods.requests.cpu for pods in normal.addons)
         self._workloads: list[PodSet] = []
@@ -157,17 +159,34 @@ class _SpareSizer:
         displaced = [_list_pods_of_fullest_zone(pods, len(zones)) for pods in self._workloads]
         if holds_peak:
             displaced += self._growth
+        with_addons = [*displaced, *self._addons]
         spare = None
         for requests in self._iter_requests():
-            replicas = {zone: self._count_replicas(requests, zone) for zone in zones}
-            surviving = sum(replicas.values()) - max(replicas.values())
-            reserved = requests.times(surviving)
-            if surviving and _has_capacity_for(displaced, reserved):
-                spare = self._describe_spare(requests, replicas)
-                # Otherwise the add-ons need the remainder, which a cheaper last node would lack.
-                if _has_capacity_for([*displaced, *self._addons], reserved):
-                    break
+            replicas = {
+                zone: self._count_replicas(requests, zone, self._pods_by_zone[zone])
+                for zone in zones
+            }
+            if _covers_outage(requests, replicas, with_addons):
+                return self._leave_room_for_spread(requests, replicas, with_addons)
+            # The add-ons need the remainder, which a cheaper last node would lack, so keep looking.
+            if _covers_outage(requests, replicas, displaced):
+                spare = self._leave_room_for_spread(requests, replicas, displaced)
         return spare
+
+    def _leave_room_for_spread(
+        self, requests: Resources, replicas: Mapping[str, int], displaced: Sequence[PodSet]
+    ) -> SpareCapacity:
+        """Lower ``replicas`` until each AZ can take any AZ's share of the pods that must spread.
+
+        Karpenter picks the AZ with one pod more at random, and launches another node if that AZ
+        is full. The counts stay if lower ones would not hold the ``displaced`` pods.
+        """
+        lowered = dict(replicas)
+        for zone, other_zone in permutations(replicas, 2):
+            share = [pods for pods in self._pods_by_zone[other_zone] if pods.shape.zone_max_skew]
+            lowered[zone] = min(lowered[zone], self._count_replicas(requests, zone, share))
+        is_enough = _covers_outage(requests, lowered, displaced)
+        return self._describe_spare(requests, lowered if is_enough else replicas)
 
     def _iter_requests(self) -> Iterator[Resources]:
         """Yield whole multiples of the largest pod's requests, down to those requests."""
@@ -181,16 +200,11 @@ class _SpareSizer:
         for multiple in sorted((multiples - {0}) | {1}, reverse=True):
             yield Resources(cpu * multiple, memory * multiple, pods=1)
 
-    def _count_replicas(self, requests: Resources, zone: str) -> int:
-        """Return the most placeholder pods that the AZ's nodes hold beside its other pods."""
-        placement = self._placement
-        nodes = [node.template for node in placement.nodes if node.zone == zone]
+    def _count_replicas(self, requests: Resources, zone: str, pod_sets: Sequence[PodSet]) -> int:
+        """Return the most placeholder pods that the AZ's nodes hold beside ``pod_sets``."""
+        nodes = [node.template for node in self._placement.nodes if node.zone == zone]
         # Karpenter launches a node only for the pods that the other node groups do not hold.
         nodes.sort(key=lambda template: template is self._template)
-        pod_sets = [
-            pods._replace(replicas=placement.count_per_zone(index)[zone])
-            for index, pods in enumerate(placement.pod_sets)
-        ]
         per_node = count_fitting(requests, self._template.free)
         own_nodes = nodes.count(self._template)
 
@@ -215,6 +229,13 @@ class _SpareSizer:
         )
 
 
+def _list_pods_in(zone: str, placement: Placement) -> list[PodSet]:
+    return [
+        pods._replace(replicas=placement.count_per_zone(index)[zone])
+        for index, pods in enumerate(placement.pod_sets)
+    ]
+
+
 def _is_bound_to_zone(pods: PodSet) -> bool:
     """Spare capacity in another AZ is of no use to these pods."""
     return bool(pods.shape.volumes) or pods.shape.one_per_zone
@@ -227,6 +248,14 @@ def _list_pods_of_fullest_zone(pods: PodSet, zones: int) -> PodSet:
         return pods
     most = (pods.replicas + skew * (zones - 1)) // zones
     return pods._replace(replicas=min(pods.replicas, most))
+
+
+def _covers_outage(
+    requests: Resources, replicas: Mapping[str, int], displaced: Sequence[PodSet]
+) -> bool:
+    """Return whether the placeholder pods outside any one AZ request what ``displaced`` needs."""
+    surviving = sum(replicas.values()) - max(replicas.values())
+    return surviving > 0 and _has_capacity_for(displaced, requests.times(surviving))
 
 
 def _has_capacity_for(pod_sets: Sequence[PodSet], capacity: Resources) -> bool:
