@@ -6,6 +6,7 @@ eksctl sleeps for 150 seconds while it creates a cluster, so several are created
 from __future__ import annotations
 
 import json
+import os
 import re
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
@@ -28,6 +29,8 @@ from tests.support.exported_folders import ANSWERS, answer_preset, update_export
 from tests.support.go_oracles import build_oracle
 from tests.support.mock_aws import connect_to_mock, run_mock_aws
 from tests.support.programs import require_program
+from tests.support.script_cluster.stand_ins import find_chart
+from tests.support.step_scripts import open_terminal
 
 pytestmark = [
     pytest.mark.conformance,
@@ -142,9 +145,12 @@ class Cluster:
         for name in ("preflight.sh", "prepare.sh", "addons/install.sh", "smoke.sh"):
             (folder / name).write_text("#!/bin/sh\n")  # these need charts and running pods
         command = f"./apply.sh --yes {' '.join(options)} 2>&1 | tee -a ../output.log"
+        return self.run(command)
+
+    def run(self, command: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
             ["bash", "-o", "pipefail", "-c", command],
-            cwd=folder,
+            cwd=self._home / "export",
             env=self._account.variables | dict.fromkeys(("HOME", "TMPDIR"), str(self._home)),
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
@@ -310,3 +316,23 @@ def test_an_autoscaled_group_keeps_its_capacity(clusters, name):
         done = cluster.apply(edit_workers(**settings))
         assert done.returncode == 0, done.stdout
         assert cluster.count_nodes() == {"workers": count, "batch": 1}
+
+
+@pytest.mark.parametrize("name", ["ingress"])
+def test_external_dns_changes_from_helm_to_an_addon_and_back(clusters, name, tmp_path):
+    cluster = clusters[f"a-{name}"].result()
+    helm, chart = "helm --namespace external-dns", find_chart("external-dns", tmp_path)
+    assert cluster.run(f"{helm} install external-dns {chart} --create-namespace").returncode == 0
+    first = cluster.describe()
+    role = ["eksctl-cluster-podidentityrole-external-dns-external-dns", "CREATE_COMPLETE"]
+    assert role in first["stacks"]
+    with open_terminal(*["yes"] * 9) as terminal:
+        answers = f"<{os.ttyname(terminal)}"
+        done = cluster.apply({"load_balancing.ingress": "alb"}, answers)
+        assert done.returncode == 0, done.stdout
+        assert cluster.run(f"{helm} list --output json").stdout.strip() == "[]"
+        second = cluster.describe()
+        assert ("external-dns" in second["addons"], role in second["stacks"]) == (True, False)
+        done = cluster.apply({}, answers)
+    assert done.returncode == 0, done.stdout
+    assert cluster.describe() == first

@@ -40,6 +40,16 @@ class Cluster:
     """The namespace and service account of each pod identity association."""
     fargate_profiles: set[str] = field(default_factory=set)
 
+    def delete_addon(self, name: str) -> None:
+        """Delete an add-on with its association. Only that of external-dns is modeled."""
+        del self.addons[name]
+        self.associations.discard((name, name))
+
+    def delete_association(self, namespace: str, name: str) -> None:
+        if namespace == name and name in self.addons:
+            raise ToolError(f"Error: cannot delete {name} as it is in use by addon {name}")
+        self.associations.discard((namespace, name))
+
 
 class FakeEks(FakeAccessEntries, FakeNodeGroups):
     """``operator`` is the address of the user's host, once ``is_connected`` to the VPC."""
@@ -144,6 +154,20 @@ class FakeEks(FakeAccessEntries, FakeNodeGroups):
         if name not in self._get_cluster(command).addons:
             fail(command, "ResourceNotFoundException", f"No addon: {name} found in cluster")
         return {"addon": {"addonName": name, "addonVersion": "v1.0.0", "status": "ACTIVE"}}
+
+    def eks_delete_addon(self, command: AwsCommand, call: Call) -> None:
+        self.eks_describe_addon(command, call)
+        self.cluster.delete_addon(command.get("addon-name"))
+
+    def eks_wait_addon_deleted(self, command: AwsCommand, call: Call) -> None:
+        if command.get("addon-name") in self._get_cluster(command).addons:
+            raise ToolError("Waiter AddonDeleted failed: Max attempts exceeded", 255)
+
+    def eks_delete_pod_identity_association(self, command: AwsCommand, call: Call) -> None:
+        by_id = {f"a-{each[1]}": each for each in self._get_cluster(command).associations}
+        if command.get("association-id") not in by_id:
+            fail(command, "ResourceNotFoundException", "No association found")
+        self.cluster.delete_association(*by_id[command.get("association-id")])
 
     def eks_list_fargate_profiles(self, command: AwsCommand, call: Call) -> Response:
         return {"fargateProfileNames": sorted(self._get_cluster(command).fargate_profiles)}

@@ -212,11 +212,15 @@ class FakeEksctl:
 
     def update_addon(self, config: Config, flags: Flags) -> None:
         for addon in config["addons"]:
-            self.delete_addon(config, {"--name": [addon["name"]]})
+            self._require_addon(addon["name"])
             self._cluster.addons[addon["name"]] = addon
 
     def delete_addon(self, config: Config, flags: Flags) -> None:
-        if not self._cluster.addons.pop(flags["--name"][0], None):
+        self._require_addon(flags["--name"][0])
+        self._cluster.delete_addon(flags["--name"][0])
+
+    def _require_addon(self, name: str) -> None:
+        if name not in self._cluster.addons:
             raise ToolError("Error: ResourceNotFoundException: No addon found")
 
     def create_accessentry(self, config: Config, flags: Flags) -> None:
@@ -246,7 +250,7 @@ class FakeEksctl:
 
     def delete_podidentityassociation(self, config: Config, flags: Flags) -> None:
         self._account.stacks.pop(self._name_stack("podidentityrole", *_read_pod(flags)), None)
-        self._cluster.associations.discard(_read_pod(flags))
+        self._cluster.delete_association(*_read_pod(flags))
 
     def create_iamserviceaccount(self, config: Config, flags: Flags) -> None:
         for each in config.get("iam", {}).get("serviceAccounts", ()):

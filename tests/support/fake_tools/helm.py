@@ -14,11 +14,19 @@ COMMAND_FLAGS = {
     "pull": f"{_CHART_FLAGS} -d,--destination= --untar --untardir=",
     "show crds": _CHART_FLAGS,
     "template": f"{_CHART_FLAGS} -f,--values= --set= --include-crds",
+    "uninstall": "--wait --timeout=",
     "upgrade": f"{_CHART_FLAGS} -f,--values= --set= -i,--install --create-namespace --timeout= "
     "--wait --reset-then-reuse-values",
     "version": "--short --template=",
 }
-_ARGUMENT_COUNTS = {"pull": 1, "show crds": 1, "template": 2, "upgrade": 2, "version": 0}
+_ARGUMENT_COUNTS = {
+    "pull": 1,
+    "show crds": 1,
+    "template": 2,
+    "uninstall": 1,
+    "upgrade": 2,
+    "version": 0,
+}
 _CRD = """---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -47,6 +55,10 @@ class FakeHelm:
             )
         if command == "version":
             return call.settings.get("FAKE_HELM_VERSION", "v4.2.4+g3900f43") + "\n"
+        if command == "uninstall":
+            if self.values.pop(names[0], None) is None:
+                raise ToolError(f"Error: uninstall: {names[0]}: release: not found")
+            return f'release "{names[0]}" uninstalled\n'
         progress = _locate_chart(names[-1], flags, call)
         if command == "pull":
             _save_chart(names[0], flags, call)

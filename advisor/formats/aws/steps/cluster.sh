@@ -11,6 +11,8 @@ run_eks() { run_aws eks "$1" --cluster-name "$CLUSTER" "${@:2}"; }
 
 has_eks_cluster() { is_found ResourceNotFoundException describe_cluster cluster.name; }
 
+has_eks_addon() { is_found ResourceNotFoundException run_eks describe-addon --addon-name "$1"; }
+
 # has_cluster_value QUERY VALUE
 has_cluster_value() { has_value "$2" describe_cluster "$1"; }
 

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.formats.aws.resource_types import AUTO_SCALING_GROUP
+from advisor.formats.aws.steps.external_dns import plan_dns_replacement
 from advisor.formats.aws.steps.private_api import plan_closing
 from advisor.formats.aws.writing.network.added_cidrs import track_added_cidrs
 from advisor.formats.aws.writing.network.vpc import creates_vpc
@@ -87,9 +88,13 @@ def plan_steps(state: StackState, catalog: Catalog, history: History) -> StackSt
         text = update.file[1] if update.file else ""
         steps += associate_cidrs_first(stack, update.template, text, update.flags, cidrs)
     update = update._replace(values={**update.values, **access.overrides})
+    before_execution = list(access.before_execution)
+    # A stack would not create a deleted resource again, so this waits for the review.
+    for step in plan_dns_replacement(design, history):
+        before_execution += step.parts
     steps += [
         *access.before,
-        *plan_change_sets(stack, update, access.before_execution),
+        *plan_change_sets(stack, update, before_execution),
         *access.after,
         *closing.after,
     ]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from advisor.formats.aws.steps.cluster import EKS
 from advisor.formats.eksctl.planner.running_cluster import CLUSTER_PARTS, ConfigFile, RunningCluster
 from advisor.formats.eksctl.planner.state import ClusterState
 from advisor.formats.exporting.history import History
@@ -59,7 +60,7 @@ def delete_addons(state: ClusterState, history: History) -> Iterator[Step]:
                 f"Delete the EKS add-on {name}",
                 [state.cluster.call_eksctl("delete addon", "--name", name)],
                 "eksctl delete addon",
-                check=call_function(CLUSTER_PARTS, "has_eks_addon", name),
+                check=call_function(EKS, "has_eks_addon", name),
                 deletes=Resource(ADDON, name),
             )
 

@@ -61,8 +61,6 @@ has_identity_provider() {
   if contains_word "$names" "$1"; then echo yes; else echo no; fi
 }
 
-has_eks_addon() { is_found ResourceNotFoundException run_eks describe-addon --addon-name "$1"; }
-
 # eksctl sends no values for an add-on that has none, which leaves the old ones.
 clear_addon_values() {
   local values update

@@ -17,7 +17,7 @@ from advisor.formats.reader_context import get_nested, list_nested_mappings
 from advisor.formats.steps.calls import Call, call_function
 from advisor.formats.steps.step import Consent, Mode, Once, Prose, Resource, Step
 
-_ASSOCIATION, _SERVICE_ACCOUNT, _PROVIDER = "Pod Identity", "IRSA role", "OIDC provider"
+ASSOCIATION, _SERVICE_ACCOUNT, _PROVIDER = "Pod Identity", "IRSA role", "OIDC provider"
 
 
 def create_oidc_provider(state: ClusterState) -> Iterator[Call]:
@@ -63,12 +63,12 @@ def create_irsa_roles(file: ConfigFile) -> Call:
 def add_pod_roles(file: ConfigFile, history: History) -> Iterator[Step]:
     """Yield the steps for the new associations and IRSA roles."""
     for account, create in create_associations(file).items():
-        if history.track(_ASSOCIATION, account):
+        if history.track(ASSOCIATION, account):
             yield Step(
                 f"Create the Pod Identity association of {account}",
                 [file.read(), create],
                 "eksctl create podidentityassociation",
-                once=Once(_ASSOCIATION, account),
+                once=Once(ASSOCIATION, account),
             )
     if added := [a for a in list_irsa_accounts(file) if history.track(_SERVICE_ACCOUNT, a)]:
         yield Step(
@@ -79,17 +79,22 @@ def add_pod_roles(file: ConfigFile, history: History) -> Iterator[Step]:
         )
 
 
+def delete_association(cluster: RunningCluster, namespace: str, name: str) -> Call:
+    """Return the call that deletes a service account's association and role, if they exist."""
+    options = ("--namespace", namespace, "--service-account-name", name)
+    return cluster.call_eksctl("delete podidentityassociation", *options)
+
+
 def delete_pod_roles(cluster: RunningCluster, history: History) -> Iterator[Step]:
     """Yield a step for each association and IRSA role that only earlier states had."""
-    for account in history.list_retired(_ASSOCIATION):
+    for account in history.list_retired(ASSOCIATION):
         namespace, _, name = account.partition("/")
-        options = ("--namespace", namespace, "--service-account-name", name)
         yield Step(
             f"Delete the Pod Identity association of {account}",
-            [cluster.call_eksctl("delete podidentityassociation", *options)],
+            [delete_association(cluster, namespace, name)],
             "eksctl delete podidentityassociation",
             check=call_function(CLUSTER_PARTS, "has_pod_identity", namespace, name),
-            deletes=Resource(_ASSOCIATION, account),
+            deletes=Resource(ASSOCIATION, account),
         )
     for account in history.list_retired(_SERVICE_ACCOUNT):
         namespace, _, name = account.partition("/")

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from advisor.formats.aws.steps.access import AccessChange
+from advisor.formats.aws.steps.external_dns import plan_dns_replacement
 from advisor.formats.aws.steps.private_api import plan_closing
 from advisor.formats.aws.writing.access_entries import list_access_entries
 from advisor.formats.aws.writing.features import ComputeForm
@@ -137,6 +138,7 @@ def _apply_exported_module(
     if access.added:
         save = save.extend(Expansion(f'"${{{ACCESS_OPTIONS}[@]}}"'))
     yield from _keep_retired_log_key(design, history)
+    yield from plan_dns_replacement(design, history)
     yield from scaling
     yield from look_up_other_access(design, access.added)
     yield replace(plan, parts=[save])
