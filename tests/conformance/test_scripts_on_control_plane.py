@@ -97,6 +97,7 @@ def walk_through(root: Path, proposed: Design) -> None:
 
 
 def change_storage_and_ingress(cluster: ScriptCluster, design: Design) -> Design:
+    had_gateway = design.load_balancing.ingress != "alb"  # Auto Mode starts with an Ingress
     design = apply_decision(design, "ingress", "gateway-api-envoy")
     design = paths.replace(design, {"storage.encrypted": False})
     cluster.export(design)
@@ -104,11 +105,13 @@ def change_storage_and_ingress(cluster: ScriptCluster, design: Design) -> Design
     unanswered = cluster.run(INSTALL)
     assert (unanswered.code, cluster.controllers.load_balancers) == (1, earlier)
     assert "Set REMOVE=yes" in unanswered.output
-    assert "The old Gateway cannot stay" in cluster.run(INSTALL, REMOVE="no").output
+    if had_gateway:
+        assert "The old Gateway cannot stay" in cluster.run(INSTALL, REMOVE="no").output
 
     run = cluster.run(INSTALL, typed="yes\n", FAKE_AMI_RELEASE="v20260202")
     expect_success(run)
-    assert run.find("status deployment/envoy-gateway")[-1] < run.find(" delete gateway.")[0]
+    deletions = run.find(" delete gateway." if had_gateway else " delete ingress")
+    assert run.find("status deployment/envoy-gateway")[-1] < deletions[0]
     assert cluster.controllers.load_balancers == {"envoy/public"}
     if design.control_plane.managed:  # kops applies its StorageClass itself
         storage_class = cluster.api.request("GET", "/apis/storage.k8s.io/v1/storageclasses/gp3")

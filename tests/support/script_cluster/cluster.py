@@ -32,6 +32,8 @@ KUBERNETES_CONTROLLERS: Final = (
     "replicaset", "statefulset",
 )  # fmt: skip
 _RECONCILE_SECONDS: Final = 0.5
+_DNS_ADDON: Final = re.compile(r"(?m)^ +(AddonName|- name): external-dns$")
+"""An EKS add-on in a CloudFormation template or an eksctl configuration."""
 
 
 class ScriptCluster:
@@ -61,6 +63,8 @@ class ScriptCluster:
         objects = stand_ins.list_native_objects(kops=kops, auto_mode=auto_mode)
         text = stand_ins.join_documents([*self._list_nodes(design), *objects])
         self.run_tool("kubectl", ["create", "--validate=false", "-f", "-"], text)
+        self._has_dns_addon = False
+        self._sync_dns_addon(export(target, design, bundled()).text)
         if kops:
             self.run_tool("kubectl", ["create", "-f", "-"], self._upstream.read_controller_crds())
             self.run_tool("kubectl", ["wait", "--for=condition=Established", "crd", "--all"])
@@ -81,7 +85,22 @@ class ScriptCluster:
 
     def export(self, design: Design) -> None:
         """Export a changed design into the same folder."""
-        write_export_directory(export(self._target, design, bundled()), self.folder.path)
+        exported = export(self._target, design, bundled())
+        write_export_directory(exported, self.folder.path)
+        self._sync_dns_addon(exported.text)
+
+    def _sync_dns_addon(self, cluster_file: str) -> None:
+        """Like EKS, run external-dns exactly while the cluster file declares its add-on."""
+        is_declared = _DNS_ADDON.search(cluster_file) is not None
+        name = "external-dns"
+        if is_declared and not self._has_dns_addon:
+            namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
+            objects = [namespace, stand_ins.build_workload("Deployment", name)]
+            text = stand_ins.join_documents(objects)
+            self.run_tool("kubectl", ["apply", f"--namespace={name}", "-f", "-"], text)
+        elif self._has_dns_addon and not is_declared:
+            self.run_tool("kubectl", ["delete", f"--namespace={name}", "deployment", name])
+        self._has_dns_addon = is_declared
 
     def run(self, script: str, *arguments: str, typed: str = "", **variables: str) -> ScriptRun:
         """Run a script of the folder."""
