@@ -20,6 +20,7 @@ SETTINGS = {
     "none": {"load_balancing.dns": "manual"},
     "import": {"load_balancing.ingress": "alb", "origin.tool": "eksctl"},
 }
+WITHOUT_GITOPS = {"platform.gitops": "none"}
 CREATES_SUCCESSOR = re.compile(r"create (addon|podidentityassociation)|execute-change-set|^apply ")
 REMOVAL = re.compile(r"uninstall|delete.(addon|pod)")
 CONSENT = ["yes"] * 9
@@ -29,16 +30,25 @@ class DnsCluster:
     """A running cluster, which notes what is left of external-dns when its successor is created."""
 
     def __init__(self, root, target, installation):
-        design = build_cluster("eks-standard", target, SETTINGS[installation])
+        design = build_cluster("eks-standard", target, WITHOUT_GITOPS | SETTINGS[installation])
         self.folder, self.helm = AppliedFolder(root, target, design), FakeHelm()
         self.folder.apply("--create")
         self.cluster = self.folder.account.cluster
         self.install(installation)
-        self.obstacles = []
+        self.obstacles, self.gitops_tool = [], None
         tools = self.folder.toolbox.tools
         tools["helm"] = self.helm
+        self._kubectl, tools["kubectl"] = tools["kubectl"], self._answer_kubectl
         program = {"cloudformation": "aws", "terraform": "tofu"}.get(target, target)
         self._deploy, tools[program] = tools[program], self._watch
+
+    def _answer_kubectl(self, call):
+        answer = self._kubectl(call)
+        if "deployments" not in call.arguments:
+            return answer
+        exists = self.gitops_tool == "argo-cd" or NAME in self.helm.values
+        is_selected = self.gitops_tool == "flux" or "--selector" not in call.arguments
+        return f"deployment.apps/{NAME}\n" if exists and is_selected else ""
 
     def _watch(self, call):
         if CREATES_SUCCESSOR.search(" ".join(call.arguments)):
@@ -79,20 +89,43 @@ def test_each_installation_replaces_the_other(tmp_path, target):
         run = running.folder.run("./apply.sh", *CONSENT)
         assert (run.code, list(filter(REMOVAL.search, run.calls))) == (0, []), run.output
         assert running.list_parts() == [new, "association"]
+        assert "rollback does not" not in " ".join(run.output.split())
+
+    running.install("add-on")  # the team's own
+    running.folder.apply()
+    assert "add-on" in running.list_parts()
 
 
 @pytest.mark.slow
 @pytest.mark.needs("kubectl")
-def test_a_deployment_that_helm_did_not_install_keeps_its_permissions(tmp_path):
+@pytest.mark.parametrize("tool", ["argo-cd", "flux"])
+def test_what_gitops_installed_is_left_to_the_user(tmp_path, tool):
     running = DnsCluster(tmp_path, "cloudformation", "release")
-    running.helm.values.clear()
-    tools = running.folder.toolbox.tools
-    kubectl = tools["kubectl"]
-    tools["kubectl"] = lambda call: kubectl(call) + (NAME if NAME in call.arguments else "")
+    if tool == "argo-cd":
+        running.helm.values.clear()
+    running.gitops_tool, parts = tool, running.list_parts()
     running.folder.edit(SETTINGS["add-on"])
     run = running.folder.run("./apply.sh", *CONSENT)
-    assert (run.code, running.obstacles, running.list_parts()) == (1, [], ["association"])
-    assert "Remove external-dns with the tool that installed it" in run.output
+    assert (run.code, running.obstacles, running.list_parts()) == (1, [], parts)
+    assert "Delete its file from Git" in run.output
+
+
+@pytest.mark.slow
+@pytest.mark.needs("kubectl")
+@pytest.mark.parametrize(
+    ("target", "old", "new", "preview"),
+    [
+        ("cloudformation", "add-on", "release", "describe-change-set"),
+        ("terraform", "release", "add-on", "k8s-advisor check"),
+    ],
+)
+def test_the_removal_follows_the_preview_and_can_be_refused(tmp_path, target, old, new, preview):
+    running = DnsCluster(tmp_path, target, old)
+    running.folder.edit(SETTINGS[new])
+    run = running.folder.run("./apply.sh", *CONSENT, REMOVE="no")
+    assert (run.code, running.obstacles, running.list_parts()) == (1, [], [old, "association"])
+    assert "cannot stay" in run.output
+    assert run.find(preview)
 
 
 @pytest.mark.parametrize(

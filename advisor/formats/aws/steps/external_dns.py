@@ -14,7 +14,7 @@ from advisor.formats.aws.writing.addons.installation import list_native_addons
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.calls import Call, call_function
 from advisor.formats.steps.library import Library
-from advisor.formats.steps.step import Consent, Phase, Prose, Step
+from advisor.formats.steps.step import Consent, Once, Phase, Prose, Step
 from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import ServiceDns
 
@@ -42,10 +42,7 @@ _WITH_AWS_CLI: Final = Deletions(
 def plan_dns_replacement(
     design: Design, history: History, deletions: Deletions = _WITH_AWS_CLI
 ) -> Sequence[Step]:
-    """Return the step that removes external-dns, if an earlier export installed it another way.
-
-    Its calls are safe to repeat without its check.
-    """
+    """Return the step that removes external-dns, if an earlier export installed it another way."""
     new = _name_installation(design)
     previous = _name_installation(history.previous) if history.previous else None
     if previous and previous != new:
@@ -60,16 +57,18 @@ def plan_dns_replacement(
         remove = call_function(_LIBRARY, "remove_dns_release", *deletions.association.words)
         check = call_function(EKS, "has_eks_addon", EXTERNAL_DNS)
     effect = Prose(
-        f"This first removes the {old} external-dns, if the cluster still has it. The DNS records "
-        f"stay, but are not updated until the {new} is installed.",
+        f"The DNS records stay, but are not updated until the {new} replaces the {old}. Continue "
+        "only if you will finish this change, because a rollback does not restore external-dns.",
         Consent.REVIEW,
     )
     title = f"Remove the {old} external-dns"
-    return [Step(title, [effect, remove], check=check, phase=Phase.CHANGE)]
+    return [
+        Step(title, [effect, remove], check=check, once=Once(EXTERNAL_DNS, new), phase=Phase.CHANGE)
+    ]
 
 
 def _name_installation(design: Design) -> str | None:
-    """Return how an export installs external-dns. That of an imported cluster may be the team's."""
+    """Return how an export installs external-dns; None if it does not, or the team may have."""
     is_wanted = design.load_balancing.dns == ServiceDns.EXTERNAL_DNS
     if not is_wanted or not design.control_plane.managed or is_imported(design):
         return None

@@ -68,7 +68,7 @@ class StackSteps(NamedTuple):
 
     notices: Sequence[Notice]
     update: Sequence[Step]
-    """These need no Kubernetes API."""
+    """These precede the step that connects to the Kubernetes API."""
     replacements: Sequence[Step]
     clean_up: Sequence[Step]
     """These follow the add-ons."""
@@ -88,13 +88,10 @@ def plan_steps(state: StackState, catalog: Catalog, history: History) -> StackSt
         text = update.file[1] if update.file else ""
         steps += associate_cidrs_first(stack, update.template, text, update.flags, cidrs)
     update = update._replace(values={**update.values, **access.overrides})
-    before_execution = list(access.before_execution)
-    # A stack would not create a deleted resource again, so this waits for the review.
-    for step in plan_dns_replacement(design, history):
-        before_execution += step.parts
+    removals = plan_dns_replacement(design, history)
     steps += [
         *access.before,
-        *plan_change_sets(stack, update, before_execution),
+        *plan_change_sets(stack, update, access.before_execution, removals),
         *access.after,
         *closing.after,
     ]

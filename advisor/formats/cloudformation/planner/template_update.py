@@ -73,9 +73,16 @@ def compare_templates(
 
 
 def plan_change_sets(
-    stack: Stack, update: TemplateUpdate, before_execution: Sequence[Call | Prose] = ()
+    stack: Stack,
+    update: TemplateUpdate,
+    before_execution: Sequence[Call | Prose] = (),
+    removals: Sequence[Step] = (),
 ) -> Iterator[Step]:
-    """Yield the steps that show and execute each change set."""
+    """Yield the steps that show and execute each change set.
+
+    ``removals`` delete what is in a new template's way. They come as late as possible, because a
+    stack does not create a deleted resource again.
+    """
     template = update.template
     reads, overrides = keep_live_counts(stack, template, update.scaled, update.values)
     review = [_describe_review(template if update.may_replace_nodes else {}), *before_execution]
@@ -88,10 +95,13 @@ def plan_change_sets(
         return
     # Both change sets get the same sizes, so that none changes together with a version.
     path, flags = update.file[0], [*update.flags, *list_override_flags(overrides)]
-    if update.held:
-        yield hold_template_versions(stack, path, update.held, flags, review)
     command = f"{DEPLOY} --template-file {format_word(path)} --no-execute-changeset"
-    yield from stack.plan_update(stack.preview_file(path, *flags), review, command)
+    show, execute = stack.plan_update(stack.preview_file(path, *flags), review, command)
+    if update.held:
+        first_update = hold_template_versions(stack, path, update.held, flags, review)
+        yield from (*removals, first_update, show, execute)
+    else:
+        yield from (show, *removals, execute)
 
 
 def plan_template_edit(

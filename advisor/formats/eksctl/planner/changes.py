@@ -55,7 +55,7 @@ _DNS_RESOURCES: Final = (
     Resource(ADDON, EXTERNAL_DNS),
     Resource(ASSOCIATION, f"{EXTERNAL_DNS}/{EXTERNAL_DNS}"),
 )
-"""A replacement of external-dns deletes these early. Later, they would be its successor's."""
+"""A replacement of external-dns deletes these first. A later deletion would hit the new one."""
 
 
 class ChangeSteps(NamedTuple):

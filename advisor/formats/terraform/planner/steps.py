@@ -72,7 +72,7 @@ class ModuleSteps(NamedTuple):
     """The steps of a change, in order."""
 
     update: Sequence[Step]
-    """These need no Kubernetes API."""
+    """These precede the step that connects to the Kubernetes API."""
     replacements: Sequence[Step]
     clean_up: Sequence[Step]
     """These follow the add-ons."""
@@ -138,7 +138,6 @@ def _apply_exported_module(
     if access.added:
         save = save.extend(Expansion(f'"${{{ACCESS_OPTIONS}[@]}}"'))
     yield from _keep_retired_log_key(design, history)
-    yield from plan_dns_replacement(design, history)
     yield from scaling
     yield from look_up_other_access(design, access.added)
     yield replace(plan, parts=[save])
@@ -148,6 +147,7 @@ def _apply_exported_module(
         check = call_function(TERRAFORM, function, PLAN_FILE)
         yield Step("Check the plan", [check], "k8s-advisor check -", phase=phase)
     yield from create_successors_first(draft, history, sizes, save)
+    yield from plan_dns_replacement(design, history)
     yield apply
     yield from access.grant()
     yield from access.revoke()
