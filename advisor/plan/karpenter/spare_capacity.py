@@ -1,7 +1,7 @@
 """Sizes the placeholder pods that request the spare CPU and memory of a NodePool.
 
 In each AZ, they fill what the normal load leaves of the priced nodes. Karpenter therefore launches
-the nodes that the estimate and the failure scenarios count, and fewer while the load is lower.
+about as many nodes as the estimate and the failure scenarios count, and fewer at a lower load.
 
 Such pods cannot move other pods out of an AZ. A NodePool for which they would not be enough gets
 no result here, and keeps each of its nodes with one small pod instead.
@@ -167,15 +167,17 @@ class _SpareSizer:
                 for zone in zones
             }
             if _covers_outage(requests, replicas, with_addons):
-                return self._leave_room_for_spread(requests, replicas, with_addons)
+                replicas = self._allow_uneven_spread(requests, replicas, with_addons)
+                return self._describe_spare(requests, replicas)
             # The add-ons need the remainder, which a cheaper last node would lack, so keep looking.
             if _covers_outage(requests, replicas, displaced):
-                spare = self._leave_room_for_spread(requests, replicas, displaced)
+                replicas = self._allow_uneven_spread(requests, replicas, displaced)
+                spare = self._describe_spare(requests, replicas)
         return spare
 
-    def _leave_room_for_spread(
-        self, requests: Resources, replicas: Mapping[str, int], displaced: Sequence[PodSet]
-    ) -> SpareCapacity:
+    def _allow_uneven_spread(
+        self, requests: Resources, replicas: dict[str, int], displaced: Sequence[PodSet]
+    ) -> dict[str, int]:
         """Lower ``replicas`` until each AZ can take any AZ's share of the pods that must spread.
 
         Karpenter picks the AZ with one pod more at random, and launches another node if that AZ
@@ -185,8 +187,7 @@ class _SpareSizer:
         for zone, other_zone in permutations(replicas, 2):
             share = [pods for pods in self._pods_by_zone[other_zone] if pods.shape.zone_max_skew]
             lowered[zone] = min(lowered[zone], self._count_replicas(requests, zone, share))
-        is_enough = _covers_outage(requests, lowered, displaced)
-        return self._describe_spare(requests, lowered if is_enough else replicas)
+        return lowered if _covers_outage(requests, lowered, displaced) else replicas
 
     def _iter_requests(self) -> Iterator[Resources]:
         """Yield whole multiples of the largest pod's requests, down to those requests."""

@@ -48,12 +48,12 @@ def test_any_two_azs_reserve_the_pods_of_the_third(level, displaced):
     assert surviving * (spare.requests.memory // 410) >= displaced
 
 
-def test_each_az_has_room_for_the_odd_pod_of_a_spread():
+def test_each_az_has_headroom_for_the_odd_pod_of_a_spread():
     # With 18 in the last AZ, Karpenter launches a ninth node when that AZ gets the 66th pod.
     assert list(plan_spare(plan_node_pools(196, 39.2, 78.4)).replicas.values()) == [50, 50, 17]
 
 
-def test_room_for_the_odd_pod_is_not_taken_from_the_capacity_for_an_outage():
+def test_headroom_for_the_odd_pod_is_not_taken_from_the_capacity_for_an_outage():
     assert list(plan_spare(plan_node_pools(124, 24.8, 49.6)).replicas.values()) == [7, 8, 5]
 
 
