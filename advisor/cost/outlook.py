@@ -301,7 +301,7 @@ def unit_costs(design: Design, bill: Bill, room: ClusterCapacity | None) -> Unit
     unused = unused_usd = None
     measured = room is not None and not any(pool.accelerated for pool in room.pools)
     if room is not None and measured and room.nodes and nodes is not None:
-        unused = max(Decimal(0), 1 - room.limiting_resource[1])
+        unused = max(Decimal(0), 1 - room.limiting_resource.share)
         unused_usd = round_to_cents(unused * nodes)
     return UnitCosts(
         round_to_cents(whole / pods) if pods and whole is not None else None,

@@ -233,7 +233,7 @@ def _find_workload_change(before: Evaluation, after: Evaluation) -> WorkloadSize
     }
     larger = max(before, after, key=lambda each: each.bill.total)
     capacity = compute_cluster_capacity(larger.design, larger.scenarios.catalog)
-    change = by_resource.get(capacity.limiting_resource[0]) if capacity else None
+    change = by_resource.get(capacity.limiting_resource.name) if capacity else None
     if change is None or _compute_ratio(change.size) == 1:
         return None
     follows_pods = isclose(_compute_ratio(pods.size), _compute_ratio(change.size), rel_tol=0.05)

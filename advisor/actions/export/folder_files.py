@@ -254,7 +254,7 @@ def _decode_files(contents: Mapping[str, bytes]) -> dict[str, str]:
 
 
 def resolve_merge(file: OutputFile, earlier: EarlierExport) -> OutputFile:
-    """After a git merge, set whether ``file`` may replace the merged version in the folder."""
+    """Return ``file``, marked with whether it may replace what a git merge left in the folder."""
     if not earlier.merged_sides or file.is_user_owned or file.name == DESIGN_FILE:
         return file
     sides = [side.get(file.name, "") for side in earlier.merged_sides]

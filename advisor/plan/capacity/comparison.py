@@ -82,6 +82,13 @@ class LoadCoverage(NamedTuple):
     limiting_resource: str
 
 
+class ResourceShare(NamedTuple):
+    """A resource, such as CPU, and the fraction of it that the workload requests."""
+
+    name: str
+    share: Decimal
+
+
 class ClusterCapacity(NamedTuple):
     """The capacity of a design's EC2 nodes, and the workload that they must run."""
 
@@ -128,11 +135,11 @@ class ClusterCapacity(NamedTuple):
         return self.workload.compute_shares_of(self.available)
 
     @property
-    def limiting_resource(self) -> tuple[str, Decimal]:
-        """The most constrained resource and the fraction of it that is requested."""
+    def limiting_resource(self) -> ResourceShare:
+        """The resource of which the workload requests the largest fraction."""
         shares = self.shares
         resource = max(shares, key=lambda name: shares[name])
-        return resource, shares[resource]
+        return ResourceShare(resource, shares[resource])
 
     def count_needed_nodes(self, factor: Decimal | int = 1, *, peak: bool = False) -> int | None:
         """Return the nodes needed for ``factor`` times the workload, or None if no count is enough.

@@ -224,7 +224,7 @@ def _describe_capacity(bill: Bill, outlook: CostOutlook) -> Iterator[str]:
         nodes = bill.by_category().get(Category.NODES, Decimal(0))
         yield (
             f"Unrequested capacity: {units.unused_share:.0%} (measured by "
-            f"{room.limiting_resource[0]}, the "
+            f"{room.limiting_resource.name}, the "
             f"most constrained resource), or {format_usd(units.unused_usd)} of the "
             f"{format_usd(nodes)}/month node cost. Peak load or an AZ failure may need this "
             f"headroom."
@@ -411,7 +411,7 @@ def _capacity_data(room: ClusterCapacity | None) -> dict[str, Any] | None:
         "nodes_at_most": room.nodes_at_most,
         "left": _serialize_resource_amounts(room.available),
         "workload": _serialize_resource_amounts(room.workload),
-        "scarcest": room.limiting_resource[0],
+        "scarcest": room.limiting_resource.name,
         "pools": [
             {
                 "name": pool.name,
