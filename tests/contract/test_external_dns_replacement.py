@@ -29,10 +29,11 @@ CONSENT = ["yes"] * 9
 class DnsCluster:
     """A running cluster, which notes what is left of external-dns when its successor is created."""
 
-    def __init__(self, root, target, installation):
+    def __init__(self, root, target, installation, **failure):
         design = build_cluster("eks-standard", target, WITHOUT_GITOPS | SETTINGS[installation])
         self.folder, self.helm = AppliedFolder(root, target, design), FakeHelm()
-        self.folder.apply("--create")
+        creation = self.folder.run("./apply.sh --yes --create", **failure)
+        assert creation.code == (1 if failure else 0), creation.output
         self.cluster = self.folder.account.cluster
         self.install(installation)
         self.obstacles, self.gitops_tool = [], None
@@ -81,7 +82,9 @@ def test_each_installation_replaces_the_other(tmp_path, target):
         running.obstacles.clear()
         run = running.folder.run("./apply.sh", *CONSENT)
         assert (run.code, running.obstacles) == (0, [[]]), run.output
-        assert " ".join(run.output.split()).count("The DNS records stay") == 1
+        output = " ".join(run.output.split())
+        assert output.count("The DNS records are not updated") == 1
+        assert ("deletes the record of each host" in output) == (new == "add-on")
 
         running.install(new)
         running.folder.kubectl.receipts.clear()
@@ -94,6 +97,28 @@ def test_each_installation_replaces_the_other(tmp_path, target):
     running.install("add-on")  # the team's own
     running.folder.apply()
     assert "add-on" in running.list_parts()
+
+
+@pytest.mark.slow
+@pytest.mark.needs("kubectl")
+@pytest.mark.parametrize("target", EKS_TARGETS)
+def test_a_resumed_creation_replaces_the_installation_too(tmp_path, target):
+    running = DnsCluster(tmp_path, target, "release", FAKE_FAILURE="smoke.sh")
+    running.folder.edit(SETTINGS["add-on"])
+    run = running.folder.run("./apply.sh", *CONSENT)
+    assert (run.code, running.obstacles[0]) == (0, []), run.output
+    assert "These steps resume the creation." in run.output
+
+
+@pytest.mark.slow
+@pytest.mark.needs("kubectl")
+def test_the_yes_option_does_not_remove_what_the_team_may_have_installed(tmp_path):
+    running = DnsCluster(tmp_path, "cloudformation", "release")
+    running.folder.edit(SETTINGS["none"])
+    running.folder.edit(SETTINGS["add-on"] | {"load_balancing.dns": "external-dns"})
+    run = running.folder.run("./apply.sh --yes", "yes", "no")
+    assert (run.code, running.list_parts()) == (1, ["release", "association"])
+    assert "even if you installed it yourself" in " ".join(run.output.split())
 
 
 @pytest.mark.slow

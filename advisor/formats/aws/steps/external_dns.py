@@ -14,7 +14,7 @@ from advisor.formats.aws.writing.addons.installation import list_native_addons
 from advisor.formats.exporting.history import History
 from advisor.formats.steps.calls import Call, call_function
 from advisor.formats.steps.library import Library
-from advisor.formats.steps.step import Consent, Once, Phase, Prose, Step
+from advisor.formats.steps.step import Consent, Once, Prose, Step
 from advisor.model.design import Design, is_imported
 from advisor.model.vocabulary import ServiceDns
 
@@ -24,6 +24,10 @@ _LIBRARY: Final = Library(PACKAGE, "external_dns.sh", (EKS,))
 _KIND: Final = "external-dns installation"
 _ADDON: Final = "EKS add-on"
 _RELEASE: Final = "Helm release"
+_LOST_RECORDS: Final = (
+    "The add-on does not read Gateway API routes, so it deletes the record of each host that only "
+    "a route names. Such a host is down until its Ingress has a load balancer."
+)
 
 
 class Deletions(NamedTuple):
@@ -56,15 +60,20 @@ def plan_dns_replacement(
     else:
         remove = call_function(_LIBRARY, "remove_dns_release", *deletions.association.words)
         check = call_function(EKS, "has_eks_addon", EXTERNAL_DNS)
-    effect = Prose(
-        f"The DNS records stay, but are not updated until the {new} replaces the {old}. Continue "
-        "only if you will finish this change, because a rollback does not restore external-dns.",
-        Consent.REVIEW,
-    )
-    title = f"Remove the {old} external-dns"
+    parts = [Prose(_describe_removal(old, new), Consent.PERSON), remove]
     return [
-        Step(title, [effect, remove], check=check, once=Once(EXTERNAL_DNS, new), phase=Phase.CHANGE)
+        Step(f"Remove the {old} external-dns", parts, check=check, once=Once(EXTERNAL_DNS, new))
     ]
+
+
+def _describe_removal(old: str, new: str) -> str:
+    """Say what the removal does to DNS. The history cannot show who installed what runs now."""
+    text = (
+        f"This removes the {old} external-dns, even if you installed it yourself. The DNS records "
+        f"are not updated until the {new} runs. Continue only if you will finish this change, "
+        "because a rollback does not restore external-dns."
+    )
+    return f"{text} {_LOST_RECORDS}" if new == _ADDON else text
 
 
 def _name_installation(design: Design) -> str | None:

@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
-from advisor.formats.aws.steps.external_dns import EXTERNAL_DNS, Deletions, plan_dns_replacement
 from advisor.formats.aws.steps.settings import (
     list_cluster_settings,
     update_cluster_settings,
@@ -34,10 +33,8 @@ from advisor.formats.eksctl.planner.node_platforms import (
     replace_karpenter_nodes,
 )
 from advisor.formats.eksctl.planner.pod_roles import (
-    ASSOCIATION,
     add_oidc_provider,
     add_pod_roles,
-    delete_association,
     delete_oidc_provider,
     delete_pod_roles,
 )
@@ -45,17 +42,12 @@ from advisor.formats.eksctl.planner.state import ClusterState
 from advisor.formats.exporting.draft import uses_cluster_autoscaler
 from advisor.formats.exporting.history import History
 from advisor.formats.exporting.live_counts import changes_zones
-from advisor.formats.steps.step import Notice, Resource, Step
+from advisor.formats.steps.step import Notice, Step
 from advisor.model.design import is_imported
 from advisor.model.queries.node_platforms import uses_auto_mode
 
 _AUTH_MODE: Final = "identity.eks_auth_mode"
 _EBS_ADDON: Final = "aws-ebs-csi-driver"
-_DNS_RESOURCES: Final = (
-    Resource(ADDON, EXTERNAL_DNS),
-    Resource(ASSOCIATION, f"{EXTERNAL_DNS}/{EXTERNAL_DNS}"),
-)
-"""A replacement of external-dns deletes these first. A later deletion would hit the new one."""
 
 
 class ChangeSteps(NamedTuple):
@@ -88,11 +80,9 @@ def plan_steps(
         *update_cluster_settings(design, mode, history),
         *users.grant_access(),
     ]
-    dns_replacement = _replace_external_dns(state, history)
     # The updates record what the removals look up. New nodes depend on the rest.
     updates = [
         *update_cluster_settings(design, settings, history),
-        *dns_replacement,
         *_update_cluster_parts(state, history),
         *users.replace_provider(),
         *nodes.create_and_update(renamed),
@@ -114,8 +104,6 @@ def plan_steps(
         *disable_auto_mode(state, history),
         *users.remove_access(),
     ]
-    if dns_replacement:
-        removals = [step for step in removals if step.deletes not in _DNS_RESOURCES]
     return ChangeSteps(
         [*nodes.notices, *drift.notices],
         access,
@@ -124,15 +112,6 @@ def plan_steps(
         needs_kubectl=bool(deleted or loses_driver or drift.steps),
         waits_for_node_pools=bool(last_groups),
     )
-
-
-def _replace_external_dns(state: ClusterState, history: History) -> Sequence[Step]:
-    """Plan the replacement with eksctl's commands, which also delete the stack of the IAM role."""
-    deletions = Deletions(
-        state.cluster.call_eksctl("delete addon", "--name", EXTERNAL_DNS),
-        delete_association(state.cluster, EXTERNAL_DNS, EXTERNAL_DNS),
-    )
-    return plan_dns_replacement(state.design, history, deletions)
 
 
 def _compare_node_groups(state: ClusterState, history: History) -> NodeGroupPlanner:

@@ -22,6 +22,7 @@ from advisor.formats.eksctl.planner.addons import FARGATE_PROFILE, select_profil
 from advisor.formats.eksctl.planner.changes import plan_steps
 from advisor.formats.eksctl.planner.creation import describe_lifecycle, plan_creation
 from advisor.formats.eksctl.planner.earlier_records import translate_record
+from advisor.formats.eksctl.planner.external_dns import DNS_RESOURCES, remove_old_external_dns
 from advisor.formats.eksctl.planner.running_cluster import CLUSTER_PARTS, ConfigFile
 from advisor.formats.eksctl.planner.state import ClusterState
 from advisor.formats.exporting.change_plan import ChangePlan, parse_file
@@ -77,9 +78,12 @@ def plan_change(
     connect = replace(connect, parts=[*map(Prose, describe_api_host(design)), *connect.parts])
     # The guards of an edit precede all that a resumed creation does to the API endpoints.
     before_connecting = [*creation.cluster, *steps.access, *creation.access, *added]
+    dns_removal, removals = remove_old_external_dns(state, history), steps.removals
+    if dns_removal:
+        removals = [step for step in removals if step.deletes not in DNS_RESOURCES]
     return ChangePlan(
-        [*before_connecting, connect, *creation.parts, *steps.updates],
-        [*deleted, *steps.removals],
+        [*before_connecting, connect, *dns_removal, *creation.parts, *steps.updates],
+        [*deleted, *removals],
         renamed,
         notes=[
             *_describe_manual_network_changes(design, history),
