@@ -145,7 +145,7 @@ async def test_from_the_start_to_a_download(home: Path, tmp_path: Path) -> None:
         await page.types("\r")
         await page.sees("Problems")
         await page.types("4")
-        await page.sees("Before you deploy")
+        await page.sees("Cluster name")
         await page.types("w")
         file = await page.download()
         assert file.name == "eks-standard-cloudformation.zip"
