@@ -100,3 +100,37 @@ def test_a_pod_limit_for_auto_mode_is_named_as_not_exported(limit, state):
     path = f"nodes.pools[{design.nodes.pools[0].name}].max_pods"
     coverage = coverage_of("eksctl", replace(design, {path: limit}), CATALOG)
     assert next(each.state for each in coverage if each.path == path) is state
+
+
+AUTO_POOL = "nodes.pools[general-purpose]"
+NO_NAT = {"network.nat.mode": "none"}
+NO_BALANCER = {"load_balancing.count": 0, "load_balancing.ingress": "none"}
+
+
+@pytest.mark.parametrize(
+    ("target", "preset", "base", "path", "value", "note"),
+    [
+        ("terraform", "eks-auto", {}, f"{AUTO_POOL}.os", "windows", "only Linux"),
+        ("eksctl", "eks-auto", {}, f"{AUTO_POOL}.public_ip", True, "the subnet decides"),
+        ("eksctl", "eks-auto", {}, f"{AUTO_POOL}.min", 2, "no minimum"),
+        ("eksctl", "eks-auto", {}, f"{AUTO_POOL}.rollout.max_unavailable", 2, "own disruption"),
+        ("kubeadm", "ha-kops", {}, "nodes.pools[workers].image_family", "windows", "no Windows"),
+        ("kops", "2018-kops", {}, "load_balancing.controller", "none", "cloud controller manager"),
+        ("kops", "dev", NO_NAT, "network.nat.gateway_id", "nat-07", "no route"),
+        ("kops", "ha-kops", NO_BALANCER, "load_balancing.kind", "nlb", "no load balancer"),
+    ],
+)
+def test_a_priced_value_that_the_export_ignores_is_named(target, preset, base, path, value, note):
+    design = replace(presets.load(preset), base | {path: value})
+    coverage = next(each for each in coverage_of(target, design, CATALOG) if each.path == path)
+    assert coverage.state is not State.INFORMS_ONLY
+    assert note in coverage.note
+
+
+@pytest.mark.parametrize(
+    ("field", "value"), [("min", 0), ("public_ip", False), ("rollout.max_unavailable", None)]
+)
+def test_a_value_that_a_built_in_node_pool_meets_needs_no_note(field, value):
+    path = f"{AUTO_POOL}.{field}"
+    coverage = coverage_of("eksctl", replace(presets.load("eks-auto"), {path: value}), CATALOG)
+    assert next(each.state for each in coverage if each.path == path) is State.INFORMS_ONLY

@@ -14,7 +14,16 @@ from advisor.formats.bundle.smoke_script import SMOKE
 from advisor.formats.coverage import Verdict, approximated, expressed, not_expressible
 from advisor.model.design import Design
 from advisor.model.queries.node_platforms import uses_auto_mode
-from advisor.model.vocabulary import Cni, Interruption, LoadBalancerKind, Logging, PoolKind
+from advisor.model.sections.infrastructure import WITHOUT_NAT
+from advisor.model.vocabulary import (
+    Cni,
+    ImageFamily,
+    Interruption,
+    LoadBalancerKind,
+    Logging,
+    OperatingSystem,
+    PoolKind,
+)
 
 _BUILT_IN: Final = "built into EKS"
 
@@ -30,6 +39,12 @@ def assess_priced_settings(
             note = "nodes are launched for pending pods, so their number and cost follow your load"
             target = "" if pool.kind == PoolKind.FARGATE else SMOKE
             yield f"nodes.pools[{pool.name}].desired", approximated(target, note)
+        if pool.image_family == ImageFamily.WINDOWS and pool.os == OperatingSystem.LINUX:
+            note = "the node group's operating system is Linux, so it gets no Windows AMI"
+            yield f"nodes.pools[{pool.name}].image_family", approximated("", note)
+    if design.network.nat.gateway_id and design.network.nat.mode in WITHOUT_NAT:
+        note = f"the NAT mode is {design.network.nat.mode}, so no route leads to this NAT gateway"
+        yield "network.nat.gateway_id", approximated("", note)
     retention = "observability.log_retention_days"
     if design.observability.logging == Logging.CLOUDWATCH:
         yield retention, not_expressible("set this retention on the log group of your applications")
@@ -69,6 +84,10 @@ def _assess_load_balancers(
                 "load_balancing.count" if wanted.count == 0 else "load_balancing.kind",
                 (approximated("", note)),
             )
+        elif wanted.kind != LoadBalancerKind.NONE:
+            note = "load_balancing.count is 0, so the export creates no load balancer"
+            for name in ("kind", "count", "scheme"):
+                yield f"load_balancing.{name}", approximated("", note)
     elif created:
         note = "the ingress option determines the type of load balancer, whose price may differ"
         yield "load_balancing.kind", approximated("", note)

@@ -316,4 +316,8 @@ def _assess_load_balancer_controller(field: Field) -> Verdict:
             "Auto Mode load balancing requires EKS; the closest alternative is the AWS Load "
             "Balancer Controller"
         )
+    if field.value == LoadBalancerController.NONE:
+        return approximated(
+            "", "kops installs the cloud controller manager, which creates load balancers too"
+        )
     return INFORMS

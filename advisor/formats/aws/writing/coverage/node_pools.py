@@ -37,6 +37,7 @@ from advisor.model.vocabulary import (
 from advisor.plan.nodes.volumes import resolve_node_volume
 
 _WITH_IOPS: Final = (VolumeType.GP3, VolumeType.IO1, VolumeType.IO2)
+_NO_MINIMUM: Final = "Auto Mode has no minimum node count; it scales with pod demand"
 _DISRUPTION_VERDICTS: Final[dict[str, PoolVerdictFunction]] = {
     "consolidation_policy": lambda _, at: expressed(f"{at}: spec.disruption.consolidationPolicy"),
     "termination_grace_period": lambda pool, at: (
@@ -64,15 +65,9 @@ def build_node_settings_coverage(
         def verdict(pool: NodePool) -> Verdict:
             form, at = place(pool)
             match form:
-                case ComputeForm.AUTO if name.startswith("root."):
-                    return _assess_auto_mode_volume(pool, name.removeprefix("root."), draft)
-                case ComputeForm.AUTO if name == "max_pods" and pool.max_pods is not None:
-                    return not_expressible("Auto Mode sets the maximum number of pods on a node")
-                case ComputeForm.AUTO if name == "instance_store":  # it sets up RAID0 by itself
-                    return assess_node_pool_store(pool, INFORMS)
-                case ComputeForm.AUTO if not is_built_in(pool, draft):
-                    return _assess_auto_mode_field(pool, name, at)
-                case ComputeForm.AUTO | ComputeForm.FARGATE:
+                case ComputeForm.AUTO:
+                    return _assess_auto_mode_field(pool, name, at, draft)
+                case ComputeForm.FARGATE:
                     return INFORMS
                 case ComputeForm.KARPENTER:
                     return scaled[name](pool, at)
@@ -252,6 +247,25 @@ def assess_disruption_budget(pool: NodePool, name: str, at: str) -> Verdict:
     return expressed(f"{at}: spec.disruption.budgets")
 
 
+def _assess_auto_mode_field(pool: NodePool, name: str, at: str, draft: ExportDraft) -> Verdict:
+    """Assess the field ``name`` of a built-in or custom Auto Mode NodePool."""
+    if name.startswith("root."):
+        return _assess_auto_mode_volume(pool, name.removeprefix("root."), draft)
+    match name:
+        case "max_pods" if pool.max_pods is not None:
+            return not_expressible("Auto Mode sets the maximum number of pods on a node")
+        case "instance_store":  # it sets up RAID0 by itself
+            return assess_node_pool_store(pool, INFORMS)
+        case "os" if pool.os != OperatingSystem.LINUX:
+            return not_expressible("Auto Mode supports only Linux")
+        case "public_ip" if pool.public_ip:
+            return approximated("", "the subnet decides whether Auto Mode nodes get a public IP")
+        case _ if is_built_in(pool, draft):
+            return _assess_built_in_field(pool, name)
+        case _:
+            return _assess_custom_field(pool, name, at)
+
+
 def _assess_auto_mode_volume(pool: NodePool, name: str, draft: ExportDraft) -> Verdict:
     """The coverage of one root volume field, given that nodes use the default NodeClass."""
     created = resolve_node_volume(pool, draft.design, draft.catalog)
@@ -263,13 +277,24 @@ def _assess_auto_mode_volume(pool: NodePool, name: str, draft: ExportDraft) -> V
     )
 
 
-def _assess_auto_mode_field(pool: NodePool, name: str, at: str) -> Verdict:
+def _assess_built_in_field(pool: NodePool, name: str) -> Verdict:
+    """Assess the field ``name`` of a built-in Auto Mode NodePool, which cannot be edited."""
+    if name == "min" and pool.min:
+        return approximated("", _NO_MINIMUM)
+    limits = {
+        "rollout.max_unavailable": pool.rollout.max_unavailable,
+        "rollout.max_unavailable_percent": pool.rollout.max_unavailable_percent,
+    }
+    if limits.get(name) is not None:
+        return approximated("", "a built-in Auto Mode NodePool has its own disruption budget")
+    return INFORMS
+
+
+def _assess_custom_field(pool: NodePool, name: str, at: str) -> Verdict:
     """Assess the field ``name`` of a custom Auto Mode NodePool."""
     match name:
         case "architecture":
             return expressed(_get_requirements_path(at))
-        case "os" if pool.os != OperatingSystem.LINUX:
-            return not_expressible("Auto Mode supports only Linux")
         case "spot_percent":
             return _assess_spot_percent(pool, at)
         case "on_demand_base":
@@ -277,7 +302,7 @@ def _assess_auto_mode_field(pool: NodePool, name: str, at: str) -> Verdict:
         case "desired":
             return _assess_desired_size(pool, at)
         case "min" if pool.min:
-            return not_expressible("Auto Mode has no minimum node count; it scales with pod demand")
+            return not_expressible(_NO_MINIMUM)
         case "rollout.max_unavailable" | "rollout.max_unavailable_percent":
             return assess_disruption_budget(pool, name, at)
         case "consolidation_policy" | "termination_grace_period":
