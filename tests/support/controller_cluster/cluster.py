@@ -31,7 +31,7 @@ from tests.support.go_oracles import build_oracle
 from tests.support.network_namespace import enter_in_network_namespace
 from tests.support.programs import require_user_namespaces
 from tests.support.script_cluster.cluster import KUBERNETES_CONTROLLERS, ScriptCluster, build_node
-from tests.support.script_cluster.stand_ins import build_workload, join_documents
+from tests.support.script_cluster.stand_ins import join_documents
 from tests.support.script_cluster.upstream import GATEWAY_API_URL, Upstream
 
 PROGRAMS: Final = (
@@ -64,7 +64,6 @@ class ControllerCluster(ScriptCluster):
         cli.stacks = self.folder.toolbox.aws.stacks
         self.folder.toolbox.aws = cli
         self.export(design)
-        self._install_external_dns_addon()
 
     def export(self, design: Design) -> None:
         """Export as the command does, with the design file that `cost` and `check` read."""
@@ -130,14 +129,6 @@ class ControllerCluster(ScriptCluster):
 
     def _read_cluster_file(self) -> dict[str, Any]:
         return next(yaml.safe_load_all(self._cluster_file.read_text()))
-
-    def _install_external_dns_addon(self) -> None:
-        """EKS installs it if the file says so. Otherwise the script installs its chart."""
-        name = "external-dns"
-        if any(addon["name"] == name for addon in self._read_cluster_file().get("addons", ())):
-            self.run_tool("kubectl", ["create", "namespace", name])
-            text = join_documents([build_workload("Deployment", name)])
-            self.run_tool("kubectl", ["create", f"--namespace={name}", "-f", "-"], text)
 
     def _are_pods_ready(self) -> bool:
         deployments = self.api.request("GET", "/apis/apps/v1/deployments")["items"]
