@@ -13,7 +13,7 @@ from advisor.addons.target import Distribution, Target
 from advisor.model.derived_fields import digest_value
 from advisor.model.design import Design
 from advisor.model.queries import ingress_traffic
-from advisor.model.queries.ingress_traffic import INTERNAL_GATEWAY
+from advisor.model.queries.ingress_traffic import ALB_CONTROLLERS, INTERNAL_GATEWAY
 from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.vocabulary import (
     Cni,
@@ -26,7 +26,6 @@ from advisor.model.vocabulary import (
     Tls,
 )
 
-_BEHIND_ALB: Final = (IngressController.ALB, IngressController.GATEWAY_API_ALB)
 _GATEWAY_API: Final = (
     IngressController.GATEWAY_API_ALB,
     IngressController.GATEWAY_API_CILIUM,
@@ -42,7 +41,7 @@ _CLASSIC_TLS_POLICY: Final = "ELBSecurityPolicy-TLS-1-2-2017-01"
 def supports_ip_targets(design: Design) -> bool:
     """Return whether the controller can register pods. A Cilium Gateway's Service has none."""
     ingress = design.load_balancing.ingress
-    is_legacy = ingress not in _BEHIND_ALB and nlb_settings.has_legacy_load_balancer(design)
+    is_legacy = ingress not in ALB_CONTROLLERS and nlb_settings.has_legacy_load_balancer(design)
     return not is_legacy and ingress != IngressController.GATEWAY_API_CILIUM
 
 
@@ -96,7 +95,7 @@ class IngressFacts:
     @property
     def behind_alb(self) -> bool:
         """Whether an ALB routes the requests, with no proxy in the cluster."""
-        return self.ingress in _BEHIND_ALB
+        return self.ingress in ALB_CONTROLLERS
 
     @property
     def uses_gateway_api(self) -> bool:

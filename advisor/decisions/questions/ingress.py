@@ -18,6 +18,7 @@ from advisor.decisions.decision import Decision, Input, Option, Step, Value
 from advisor.decisions.patches.dependent_changes import Patch
 from advisor.decisions.questions.ingress_traffic import CLIENT_IP, CLIENTS, PROTOCOLS
 from advisor.model.design import Design
+from advisor.model.queries.ingress_traffic import ALB_CONTROLLERS
 from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import (
@@ -30,7 +31,6 @@ from advisor.model.vocabulary import (
 )
 
 _STEP: Final = Step.INGRESS
-_BEHIND_ALB: Final = frozenset({IngressController.ALB, IngressController.GATEWAY_API_ALB})
 
 _ALB_CAPABLE_CONTROLLERS: Final = frozenset(
     {LoadBalancerController.AWS_LBC, LoadBalancerController.AUTO_MODE}
@@ -63,9 +63,9 @@ def _make_load_balancer_type_patcher(kind: LoadBalancerKind) -> Callable[[Design
         patch: Patch = {} if lb.count else {"load_balancing.count": 1}
         if kind == LoadBalancerKind.ALB:
             patch |= _ensure_alb_controller(design)
-        if kind == LoadBalancerKind.ALB and lb.ingress not in _BEHIND_ALB:
+        if kind == LoadBalancerKind.ALB and lb.ingress not in ALB_CONTROLLERS:
             patch["load_balancing.ingress"] = "alb"
-        if kind != LoadBalancerKind.ALB and lb.ingress in _BEHIND_ALB:
+        if kind != LoadBalancerKind.ALB and lb.ingress in ALB_CONTROLLERS:
             patch["load_balancing.ingress"] = "gateway-api-envoy"
         return patch
 
@@ -75,7 +75,7 @@ def _make_load_balancer_type_patcher(kind: LoadBalancerKind) -> Callable[[Design
 def _make_ingress_controller_patcher(ingress: IngressController) -> Callable[[Design], Patch]:
     def patch_of(design: Design) -> Patch:
         kind = design.load_balancing.kind
-        if ingress in _BEHIND_ALB:
+        if ingress in ALB_CONTROLLERS:
             return {
                 "load_balancing.kind": "alb",
                 "load_balancing.count": max(1, _get_load_balancer_count(design)),

@@ -28,6 +28,8 @@ from advisor.model.vocabulary import (
 INTERNAL_GATEWAY: Final = "internal"
 LAYER_4_GROUP: Final = "services-tcp-udp"
 DEFAULT_CLASS: Final = ""
+ALB_CONTROLLERS: Final = (IngressController.ALB, IngressController.GATEWAY_API_ALB)
+"""With these, the ALB does the routing, and no proxy runs in the cluster."""
 CONTROLLERS_BY_CLASS: Final = {
     "traefik": IngressController.TRAEFIK,
     "skipper": IngressController.SKIPPER,
@@ -164,7 +166,7 @@ def accepts_old_tls(design: Design) -> bool:
 def needs_node_ports(design: Design) -> bool:
     """Return whether an ALB routes to the applications through node ports."""
     balancing = design.load_balancing
-    has_routes = balancing.ingress in (IngressController.ALB, IngressController.GATEWAY_API_ALB)
+    has_routes = balancing.ingress in ALB_CONTROLLERS
     is_alb = has_routes and balancing.kind == LoadBalancerKind.ALB
     return is_alb and balancing.target_type == TargetType.INSTANCE
 

@@ -80,6 +80,15 @@ def test_a_running_cluster_keeps_its_alb_on_an_overlay():
     assert next(choose_load_balancer(kops(alb, EXISTS))).value == "alb"
 
 
+@pytest.mark.parametrize(
+    ("ingress", "kind"),
+    [("gateway-api-alb", "alb"), ("alb", "alb"), ("gateway-api-envoy", "nlb"), ("skipper", "nlb")],
+)
+def test_a_running_overlay_cluster_keeps_its_alb_only_if_that_does_the_routing(ingress, kind):
+    design = kops({KIND: "alb", INGRESS: ingress}, EXISTS)
+    assert next(choose_load_balancer(design)).value == kind
+
+
 def test_the_alb_option_says_that_an_overlay_needs_node_ports():
     def read_drawback(answers, **origin):
         design = update_origin(derive(ON_KOPS | answers).design, **origin)
