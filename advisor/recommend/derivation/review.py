@@ -15,6 +15,7 @@ from advisor.model.design import Design, cluster_exists
 from advisor.model.imported.assumed_fields import is_assumed
 from advisor.recommend.answers.applying import Answer, AnswerApplier, AnswerContext, label_answer
 from advisor.recommend.context import DerivationContext
+from advisor.recommend.layouts import has_plain_node_groups
 from advisor.recommend.options.objections import find_objection
 from advisor.recommend.ranking.ordering import (
     ERROR_TEST,
@@ -71,7 +72,9 @@ def review_choice(
     proposed = Candidate(proposed_label, context.evaluate(changed), objection, scope)
     # The first of these comparisons in which the two designs differ decides.
     tests: list[Test] = [OBJECTION_TEST, NEW_ERROR_TEST, ERROR_TEST, GOAL_TEST]
-    if objection is not None:
+    # The user's own node groups are not planned again, so nothing would resolve their warnings.
+    converts_own_groups = decision.id == "autoscaler" and not has_plain_node_groups(design)
+    if objection is not None or converts_own_groups:
         tests.append(WARNING_TEST)
     winner, deciding_test = find_deciding_test(current, proposed, tests)
     if winner is proposed or (winner is None and objection is None):
