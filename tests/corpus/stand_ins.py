@@ -50,6 +50,8 @@ def _iter_fields(node: Any, path: str = "") -> Iterator[tuple[str, Any]]:
 def _choose_other_value(path: str, value: Any) -> Any:
     if path.endswith(".purchase"):
         return None  # a commitment belongs to the account, and totals say "list prices"
+    if path.startswith("workload.load_balancer_services."):
+        return None  # only manifests make these more than 0, and they are then no stand-ins
     if path == "autoscaling.engine":  # not Auto Mode, which the files would show
         return "cluster-autoscaler" if value == "none" else "none"
     if isinstance(value, VolumeType):  # one with a price
