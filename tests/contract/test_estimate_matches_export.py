@@ -98,6 +98,16 @@ def find_differences_on_all_targets(design):
     return [line for change in changes for line in find_differences(replace(design, change))]
 
 
+def narrow_node_pools(design):
+    """The inventory launches one type. Karpenter itself checks the choice among several."""
+    first_types = {
+        f"nodes.pools[{index}].instance_types": pool.instance_types[:1]
+        for index, pool in enumerate(design.nodes.pools)
+        if pool.kind in ("karpenter", "auto-mode")
+    }
+    return replace(design, first_types)
+
+
 def vary_capacity(design, rng):
     """Give every pool uneven sizes and a Spot share, which random edits alone rarely do."""
     changes = {}
@@ -167,10 +177,7 @@ def test_proposals_with_several_node_groups(hours):
     files = [folder / f"{name}.yaml" for name in ("gpus", "windows", "dedicated-nodes")]
     for proposal in api.propose(manifests=files, hours_per_week=hours).proposals.by_platform:
         design = proposal.design
-        # The inventory launches one type. Karpenter itself checks the choice among several.
-        pools = enumerate(design.nodes.pools)
-        first_types = {f"nodes.pools[{i}].instance_types": p.instance_types[:1] for i, p in pools}
-        assert find_differences(replace(design, first_types)) == []
+        assert find_differences(narrow_node_pools(design)) == []
         assert not api.export(api.load(design), design.provisioner.tool).refused
 
 
@@ -184,8 +191,9 @@ def test_random_designs(target, request):
         volumes += [design.etcd.volume] if target == "cloudformation" else []
         if any(volume.type in ("gp3a", "io2a") for volume in volumes):
             continue  # reported as unpriced in the estimate and as replaced in the export
+        varied = vary_capacity(design, rng) if compared % 2 else design
         try:
-            differences += find_differences(vary_capacity(design, rng) if compared % 2 else design)
+            differences += find_differences(narrow_node_pools(varied))
         except ExportError:
             continue  # the target rejects the design, so nothing is created
         compared += 1

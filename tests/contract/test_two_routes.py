@@ -39,6 +39,7 @@ WAITS = ("wait_for_nodes", "drain_nodes", "require_node_groups")
 ONLY_IN_A_FOLDER = {
     "Point DNS": "only install.sh replaces the load balancer",
     "Delete the Pod Identity association of external-dns": "an import does not know that add-on",
+    "Remove the .* external-dns": "the external-dns of an import may be the team's own",
     "Delete (the )?stack": "these stacks are part of the bundle",
     "Keep node group . within": "it needs the addresses and variables of our root module",
     "Remove the temporary rules": "an earlier export may have added some",
