@@ -60,10 +60,9 @@ def plan_dns_replacement(
     else:
         remove = call_function(_LIBRARY, "remove_dns_release", *deletions.association.words)
         check = call_function(EKS, "has_eks_addon", EXTERNAL_DNS)
-    parts = [Prose(_describe_removal(old, new), Consent.PERSON), remove]
-    return [
-        Step(f"Remove the {old} external-dns", parts, check=check, once=Once(EXTERNAL_DNS, new))
-    ]
+    effect = Prose(_describe_removal(old, new), Consent.PERSON)
+    title = f"Remove the {old} external-dns"
+    return [Step(title, [effect, remove], check=check, once=Once(EXTERNAL_DNS, new))]
 
 
 def _describe_removal(old: str, new: str) -> str:
