@@ -141,6 +141,14 @@ def list_changed_sections(old, new):
             yield key
 
 
+def add_eksctl_node_groups(config, export):
+    """Return ``config`` with its node groups, which are in a second file with Auto Mode."""
+    for file in export.files:
+        if file.name.endswith("-nodegroups.yaml"):
+            return load_documents(file.text)[0] | config
+    return config
+
+
 def list_stacks(export):
     """Return the stacks that following the README of a new folder deploys."""
     scripts = (file.text for file in export.deployment_files if "regions/" not in file.name)
@@ -164,6 +172,8 @@ def list_required_commands(first, second):
     if second.target in ("eksctl", "cloudformation"):
         before, after = (load_documents(files[second.file])[0] for files in (old, new))
     if second.target == "eksctl":
+        before = add_eksctl_node_groups(before, first)
+        after = add_eksctl_node_groups(after, second)
         for section in list_changed_sections(before, after):
             yield EKSCTL_COMMANDS.get(section, f"a command for {section}")
     if second.target == "cloudformation":
