@@ -118,6 +118,8 @@ NO_BALANCER = {"load_balancing.count": 0, "load_balancing.ingress": "none"}
         ("kops", "2018-kops", {}, "load_balancing.controller", "none", "cloud controller manager"),
         ("kops", "dev", NO_NAT, "network.nat.gateway_id", "nat-07", "no route"),
         ("kops", "ha-kops", NO_BALANCER, "load_balancing.kind", "nlb", "no load balancer"),
+        ("kops", "ha-kops", NO_BALANCER, "load_balancing.count", 0, "no load balancer"),
+        ("kops", "ha-kops", NO_BALANCER, "load_balancing.scheme", "public", "no load balancer"),
     ],
 )
 def test_a_priced_value_that_the_export_ignores_is_named(target, preset, base, path, value, note):
@@ -134,3 +136,9 @@ def test_a_value_that_a_built_in_node_pool_meets_needs_no_note(field, value):
     path = f"{AUTO_POOL}.{field}"
     coverage = coverage_of("eksctl", replace(presets.load("eks-auto"), {path: value}), CATALOG)
     assert next(each.state for each in coverage if each.path == path) is State.INFORMS_ONLY
+
+
+@pytest.mark.parametrize("changes", [NO_NAT, {"network.nat.gateway_id": "nat-07"}])
+def test_a_nat_gateway_is_called_unused_only_if_the_nat_mode_needs_none(changes):
+    coverage = coverage_of("kubeadm", replace(presets.load("ha-kops"), changes), CATALOG)
+    assert not [each.path for each in coverage if "no route leads" in each.note]
