@@ -163,12 +163,15 @@ def accepts_old_tls(design: Design) -> bool:
     return has_listeners and balancing.ingress != IngressController.GATEWAY_API_ALB
 
 
+def routes_with_alb(design: Design) -> bool:
+    """Return whether an ALB routes the requests to the applications, with no proxy between."""
+    balancing = design.load_balancing
+    return balancing.kind == LoadBalancerKind.ALB and balancing.ingress in ALB_CONTROLLERS
+
+
 def needs_node_ports(design: Design) -> bool:
     """Return whether an ALB routes to the applications through node ports."""
-    balancing = design.load_balancing
-    has_routes = balancing.ingress in ALB_CONTROLLERS
-    is_alb = has_routes and balancing.kind == LoadBalancerKind.ALB
-    return is_alb and balancing.target_type == TargetType.INSTANCE
+    return routes_with_alb(design) and design.load_balancing.target_type == TargetType.INSTANCE
 
 
 def get_ingress_class(design: Design) -> str:

@@ -13,12 +13,12 @@ from advisor.addons.ingress import supports_ip_targets
 from advisor.decisions.conditions import has_vpc_pod_ips, lacks_public_subnets, may_face_internet
 from advisor.model.design import Design, cluster_exists
 from advisor.model.queries.ingress_traffic import (
-    ALB_CONTROLLERS,
     CONTROLLERS_BY_CLASS,
     DEFAULT_CLASS,
     has_only_layer_4_traffic,
     has_traffic_answers,
     needs_layer_4_nlb,
+    routes_with_alb,
 )
 from advisor.model.queries.node_zones import count_zones
 from advisor.model.queries.protections import wants_waf
@@ -90,16 +90,10 @@ def _choose_by_pod_network(design: Design) -> Iterator[Choice]:
     proxy = Choice(_NLB, _PROXY_ON_OVERLAY, rival=_ALB)
     if wants_waf(design):
         yield Choice(_ALB, _NODE_PORTS)
-    elif cluster_exists(design) and _routes_with_alb(design):
+    elif cluster_exists(design) and routes_with_alb(design):
         yield keep(_ALB, f"Another load balancer would have another DNS name. {_NODE_PORTS}", _NLB)
     yield proxy
     yield Choice(_ALB, _NODE_PORTS, rival=_NLB)
-
-
-def _routes_with_alb(design: Design) -> bool:
-    """Return whether the ALB does the routing. The Services behind a proxy have no node ports."""
-    balancing = design.load_balancing
-    return balancing.kind is LoadBalancerKind.ALB and balancing.ingress in ALB_CONTROLLERS
 
 
 def _choose_by_traffic(design: Design) -> Iterator[Choice]:
