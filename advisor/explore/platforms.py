@@ -42,7 +42,7 @@ def convert_to_other_platforms(
         except (ValidationError, AdvisorError):
             continue  # the platform does not support this design
         known = {finding.rule for finding in now.findings.fired}
-        yield platform, fix_new_problems(moved, known, evaluator, rules)
+        yield platform, fix_new_problems(moved, known, evaluator, rules).evaluation
 
 
 def convert_within_goals(

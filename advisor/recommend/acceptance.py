@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
+from decimal import Decimal
 from typing import Final
 
 from advisor import decisions
 from advisor.decisions import Decision, Input, Step
 from advisor.decisions.wording.eviction_wording import describe_spot_interruption
+from advisor.decisions.wording.field_titles import name_field
+from advisor.decisions.wording.labels import label
 from advisor.errors import AdvisorError
 from advisor.model import paths
 from advisor.model.derived_fields import (
@@ -204,12 +207,45 @@ def list_net_changes(
     preview: Preview,
     context: DerivationContext,
 ) -> tuple[Departure, ...]:
-    """Return each need, architecture answer and set of nodes that differs from ``before``."""
-    return (
+    """Return each need, answer, set of nodes and fixed field that differs from ``before``."""
+    changes = (
         *_iter_met_needs(before, derivation.design, context),
         *_iter_changed_answers(before, derivation, run, preview),
         *_iter_changed_etcd_size(before, derivation, run, context),
         *_iter_changed_nodes(before, derivation, context),
+    )
+    listed_fields = {change.decision.path for change in changes}
+    return (*changes, *_iter_fixed_fields(before, derivation, listed_fields))
+
+
+def _iter_fixed_fields(
+    before: Design, derivation: Derivation, listed_fields: Collection[str]
+) -> Iterator[Departure]:
+    """Yield each other field that an automatic fix changed. A fix's first field has its cost."""
+    seen_fields = set(listed_fields)
+    for fix in derivation.fixes:
+        change_usd = compute_cost_change(fix.before, fix.after).shown_usd
+        reason = f"This avoids {fix.finding.rule}: {fix.finding.title}."
+        for path in fix.fields:
+            old, new = (paths.find_plain(each, path) for each in (before, derivation.design))
+            if old == new or path in seen_fields:
+                continue
+            seen_fields.add(path)
+            advice = Recommendation(new, label(path, new), reason, "", Criterion.REQUIREMENTS)
+            yield Departure(_build_field_question(path), None, label(path, old), advice, change_usd)
+            change_usd = Decimal(0)
+
+
+def _build_field_question(path: str) -> Decision:
+    """Return the question that sets a field, or a stand-in if the wizard does not ask for it."""
+    return decisions.find_decision_by_path(path) or Decision(
+        id=path,
+        path=path,
+        step=Step.OPERATIONS,
+        title=name_field(path),
+        why="A rule's automatic fix sets this field.",
+        input=Input.CHOICE,
+        source="k8s-advisor recommendation",
     )
 
 
@@ -275,23 +311,23 @@ def _iter_changed_nodes(
     old, new, catalog = context.evaluate(before), derivation.evaluation, context.catalog
     if old.design.nodes == new.design.nodes:
         return
-    old_label, label = (describe_nodes(each.design, catalog) for each in (old, new))
+    old_label, new_label = (describe_nodes(each.design, catalog) for each in (old, new))
     reason = "They run the workload and meet your goals."
-    if old_label == label and before.autoscaling.engine is not new.design.autoscaling.engine:
-        label, reason = f"{label}, planned again", "They move to the new node platform."
-    elif old_label == label:
+    if old_label == new_label and before.autoscaling.engine is not new.design.autoscaling.engine:
+        new_label, reason = f"{new_label}, planned again", "They move to the new node platform."
+    elif old_label == new_label:
         limits = (f"{pool.name} {pool.min:,} to {pool.max:,}" for pool in new.design.nodes.pools)
-        label = f"{label}, planned again"
+        new_label = f"{new_label}, planned again"
         reason = f"Their size limits follow the workload: {', '.join(limits)}."
     if must_keep_spare_nodes(before) and not must_keep_spare_nodes(new.design):
-        label += ", without spare nodes for an AZ outage"
+        new_label += ", without spare nodes for an AZ outage"
     if derivation.concessions:
         reason += f" To fit the budget, the design {join_words(derivation.concessions)}."
     pools = [pool.model_dump(mode="json") for pool in derivation.design.nodes.pools]
     caution = _describe_address_changes(before, derivation.design)
     if uses_spot(derivation.design):
         caution = f"{caution} {describe_spot_interruption(derivation.design)}".strip()
-    advice = Recommendation(pools, label, reason, "", Criterion.COST, caution=caution)
+    advice = Recommendation(pools, new_label, reason, "", Criterion.COST, caution=caution)
     is_known = compute_cost_change(old, new).usd is not None
     change = compute_node_cost_change(old, new) if is_known else None
     yield Departure(NODE_GROUPS_QUESTION, None, old_label, advice, change)

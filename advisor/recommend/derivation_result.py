@@ -6,11 +6,23 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cached_property
+from typing import NamedTuple
 
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.recommend.ranking.ordering import Candidate
 from advisor.recommend.stages import Choice
+from advisor.rules import Finding
+
+
+class AutomaticFix(NamedTuple):
+    """A rule's fix that was applied without asking."""
+
+    finding: Finding
+    fields: tuple[str, ...]
+    """The paths of the fields that it sets."""
+    before: Evaluation
+    after: Evaluation
 
 
 @dataclass(frozen=True)
@@ -25,6 +37,7 @@ class Derivation:
     """If a budget was just fitted: what the design does for it, as in "uses Spot Instances"."""
     without_budget: Evaluation
     """The design before those concessions."""
+    fixes: tuple[AutomaticFix, ...] = ()
 
     @cached_property
     def candidate(self) -> Candidate:

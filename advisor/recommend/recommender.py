@@ -174,9 +174,14 @@ class Recommender:
         if not (keep_answers or has_derived_architecture(design)):
             resized = after.follow_node_group_advice(derivation.design)
             if resized is not derivation.design:  # other nodes can lift an objection to a choice
-                derivation = derive_recommended(resized, run, context, keep_answers=False)
-                resized = after.follow_node_group_advice(derivation.design)
-                derivation = replace(derivation, design=resized, evaluation=self._evaluate(resized))
+                second = derive_recommended(resized, run, context, keep_answers=False)
+                resized = after.follow_node_group_advice(second.design)
+                derivation = replace(
+                    second,
+                    design=resized,
+                    evaluation=self._evaluate(resized),
+                    fixes=(*derivation.fixes, *second.fixes),
+                )
         changes = list_net_changes(since or design, derivation, run, self.preview, context)
         left = () if keep_answers else after.list_departures(derivation.design)
         return Accepted(derivation.design, changes, left)

@@ -43,4 +43,5 @@ def derive_design(
         draft.choices,
         concessions=(),
         without_budget=draft.evaluation,
+        fixes=draft.fixes,
     )

@@ -8,7 +8,7 @@ from advisor.model.derived_fields import HELD_TYPES, SPOT_SHARE
 from advisor.recommend import acceptance
 from advisor.recommend.acceptance import derive_recommended, list_net_changes
 from advisor.recommend.answers.applying import AnswerContext
-from advisor.recommend.derivation_result import Derivation
+from advisor.recommend.derivation_result import AutomaticFix, Derivation
 from advisor.recommend.edits import edit as edit_module
 from advisor.recommend.stages import Choice
 from tests.support.tables import EXISTING_SUBNETS, PUBLIC_NODES, named_cases, sizes, workers
@@ -21,6 +21,7 @@ from tests.unit.recommend.records import (
     SPOT,
     TOOL,
     UNREAD_MODULE,
+    WARNING,
     ask,
     eks,
     get_derivation_context,
@@ -173,13 +174,13 @@ def test_a_missed_need_is_met_first(read_answers, changes, run, percent):
     assert read_answers(eks(SPOT, changes), run).design.nodes.pools[0].spot_percent == percent
 
 
-def list_changes(before, after, choices=(), run=None, concessions=(), **stated):
+def list_changes(before, after, choices=(), run=None, concessions=(), fixes=(), **stated):
     chosen = {question: Choice(value, "Why.") for question, value in dict(choices).items()}
     evaluation = sketch(2000, after, lines=[node_line(500)], **stated)
     context = get_derivation_context()._replace(
         evaluate=lambda d: sketch(1000, d, lines=[node_line(300)])
     )
-    derivation = Derivation(after, evaluation, chosen, concessions, evaluation)
+    derivation = Derivation(after, evaluation, chosen, concessions, evaluation, fixes)
     row = SimpleNamespace(cost_change=SimpleNamespace(shown_usd=-70))
     return list_net_changes(before, derivation, run or AnswerContext(), lambda *_: row, context)
 
@@ -215,6 +216,31 @@ SINGLE = {NAT: "single"}
 def test_net_changes(before, after, choices, run, changes):
     found = list_changes(before, after, choices, run)
     assert [(each.decision.id, each.change_usd) for each in found] == changes
+
+
+FLOW_LOGS, DNS_REPLICAS = "network.flow_logs", "network.dns.replicas"
+FIXED = {FLOW_LOGS: True, DNS_REPLICAS: 5}
+
+
+@named_cases(
+    "after, fields_by_fix, changes",
+    {
+        "a field with a question": (FIXED, [[FLOW_LOGS]], [("VPC Flow Logs", 40)]),
+        "a field without one": (FIXED, [[DNS_REPLICAS]], [("CoreDNS replicas", 40)]),
+        "two fields have one cost": (
+            FIXED,
+            [[FLOW_LOGS, DNS_REPLICAS]],
+            [("VPC Flow Logs", 40), ("CoreDNS replicas", 0)],
+        ),
+        "a field that is fixed twice": (FIXED, [[FLOW_LOGS], [FLOW_LOGS]], [("VPC Flow Logs", 40)]),
+        "a field that had this value before": ({}, [[FLOW_LOGS]], []),
+        "a field that is listed as an answer": (SINGLE, [[NAT]], [("NAT gateways", -70)]),
+    },
+)
+def test_automatic_fixes_are_listed(after, fields_by_fix, changes):
+    fixes = [AutomaticFix(WARNING, fields, sketch(100), sketch(140)) for fields in fields_by_fix]
+    found = list_changes(eks(), eks(after), {"nat": "single"}, fixes=fixes)
+    assert [(each.decision.title, each.change_usd) for each in found] == changes
 
 
 WORKLOAD, AGAIN = "They run the workload and meet your goals.", "3 x m6i.large, planned again"

@@ -9,6 +9,7 @@ from advisor.model.queries.ingress_traffic import has_only_layer_4_traffic
 from advisor.model.queries.node_zones import count_zones
 from advisor.model.queries.protections import wants_waf
 from advisor.model.vocabulary import LoadBalancerKind, NatMode, NodeAutoscaler, NodeSubnets
+from advisor.report.wording.recommendations import describe_departure
 from advisor.rules import Severity
 from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.session import Session
@@ -67,8 +68,12 @@ def list_capabilities(design):
     return {name for name, holds in capabilities.items() if holds}
 
 
+def open_session(design):
+    return Session(design, get_context().evaluate, rules=get_context().rules)
+
+
 def accept(design):
-    session = Session(design, get_context().evaluate, rules=get_context().rules)
+    session = open_session(design)
     session.accept_recommendations()
     return session
 
@@ -130,8 +135,12 @@ def add_own_group(preset, changes):
 def test_three_control_plane_nodes_get_a_load_balancer_beside_own_node_groups():
     changes = {"goals.environment": "production", "goals.survive_zone_loss": True}
     design = add_own_group("2016-single-master", changes)
-    control_plane = accept(design).design.control_plane
+    accepted = open_session(design).find_best_design()
+    control_plane = accepted.design.control_plane
     assert (control_plane.count, control_plane.api_load_balancer) == (3, "nlb")
+    (listed,) = (each for each in accepted.applied if each.decision.title == "API load balancer")
+    assert "This avoids CP-022: Multi-node control plane has no" in describe_departure(listed)
+    assert listed.change_usd > 0
 
 
 def test_own_node_pools_stay_if_node_groups_would_have_more_warnings():

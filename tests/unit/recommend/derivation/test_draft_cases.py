@@ -10,7 +10,7 @@ from advisor.recommend.answers.given import read_given
 from advisor.recommend.answers.patches import apply_patch, build_patch
 from advisor.recommend.answers.provisioners import choose_provisioner
 from advisor.recommend.derivation import draft as draft_module
-from advisor.recommend.derivation.automatic_fixes import fix_new_problems
+from advisor.recommend.derivation.automatic_fixes import FixedDesign, fix_new_problems
 from advisor.recommend.derivation.draft import DraftBuilder, Overrides, RuledOut, name_obstacle
 from advisor.recommend.derivation.starting_design import build_starting_design
 from advisor.recommend.stages import Choice
@@ -436,7 +436,7 @@ def fixes(monkeypatch):
 
     def record(evaluation, known, evaluator, rules, keep):
         calls.append((set(known), keep))
-        return evaluation
+        return FixedDesign(evaluation, ())
 
     monkeypatch.setattr(draft_module, "fix_new_problems", record)
     return calls
@@ -473,6 +473,18 @@ def test_which_designs_get_automatic_fixes(request, from_scratch, holds_groups, 
 
 
 @named_cases(
+    "origin, rounds",
+    {"a design of ours": ({}, 1), "an import": ({"origin.tool": "kops"}, 0)},
+)
+def test_a_changed_answer_gets_fixes_beside_own_node_groups(request, origin, rounds):
+    design = derived(then={NAT: "single", **origin})
+    fixes = request.getfixturevalue("fixes")  # the shared design needs the real fixes
+    given = replace(read_given(design, ["workload.pods"]), holds_groups=True)
+    assert build(given, from_scratch=False).design.network.nat.mode != "single"
+    assert len(fixes) == rounds
+
+
+@named_cases(
     "from_scratch, expected",
     {"a new design": (True, "m6a.large"), "a stored one": (False, "m6i.large")},
 )
@@ -504,6 +516,7 @@ def test_automatic_fix(monkeypatch, fired, known, changes, keep, is_fixed):
         lambda evaluation, rules, rule: asked.append(rule) or changes,
     )
     before = sketch(fired=fired)
-    after = fix_new_problems(before, known, lambda d: sketch(1, d, fired=fired), None, keep)
+    after, fixes = fix_new_problems(before, known, lambda d: sketch(1, d, fired=fired), None, keep)
     assert (after is not before, after.design.network.flow_logs) == (is_fixed, is_fixed)
+    assert fixes == (((WARNING, ("network.flow_logs",), before, after),) if is_fixed else ())
     assert len(asked) <= 1
