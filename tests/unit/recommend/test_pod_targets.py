@@ -10,6 +10,7 @@ from advisor.formats import writing
 from advisor.model import paths
 from advisor.model.derived_fields import record_given_fields, update_origin
 from advisor.model.design import Design
+from advisor.model.queries.ingress_traffic import routes_with_alb
 from advisor.plan.facts import choose_max_pods, max_pods_of_type
 from advisor.recommend.answers.applying import get_question
 from advisor.recommend.answers.given import Given
@@ -162,3 +163,11 @@ def test_a_folder_does_not_keep_an_alb_that_cannot_carry_the_new_traffic(tmp_pat
         exported = writing.export("kops", paths.replace(design, ANSWERS), CATALOG)
         update = update_export_directory(replace(exported, holds_design=True), tmp_path, CATALOG)
     assert update.export.design.load_balancing.kind == "nlb"
+
+
+@pytest.mark.parametrize(
+    ("kind", "ingress", "expected"),
+    [("alb", "alb", True), ("nlb", "alb", False), ("alb", "gateway-api-envoy", False)],
+)
+def test_an_alb_routes_only_with_its_own_controller(kind, ingress, expected):
+    assert routes_with_alb(kops({KIND: kind, INGRESS: ingress})) == expected

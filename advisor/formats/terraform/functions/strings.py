@@ -216,6 +216,13 @@ def _regex(pattern: str, text: str) -> Any:
     return _list_captures(match)
 
 
+def _regex_all(pattern: str, text: str) -> Any:
+    matches = [_list_captures(match) for match in _find_matches(pattern, text)]
+    if not matches and not _compile(pattern, text).groups:
+        return HclValue([], type=STRING_LIST)  # concat and conditionals convert to this type
+    return matches
+
+
 def _replace(text: str, old: str, new: str) -> str:
     if len(old) < 2 or not (old.startswith("/") and old.endswith("/")):
         _require_length(text.count(old) * len(new))
@@ -252,11 +259,7 @@ FUNCTIONS: Final = {
     "join": Function(_join, (string, _strings), _strings),
     "lower": Function(lambda text: _change_case(text, text.lower()), (string,)),
     "regex": Function(_regex, (string, string)),
-    "regexall": Function(
-        lambda pattern, text: list(map(_list_captures, _find_matches(pattern, text))),
-        (string, string),
-        returns=collection_of("list"),
-    ),
+    "regexall": Function(_regex_all, (string, string), returns=collection_of("list")),
     "replace": Function(_replace, (string, string, string)),
     "split": Function(_split, (string, string), returns=STRING_LIST),
     "startswith": Function(str.startswith, (string, string)),
