@@ -141,7 +141,11 @@ class Team:
         path.parent.mkdir(exist_ok=True)
         done = self.export(path)
         assert (self.design.read_text(), self.file.read_text()) == before
-        if done.code != 0:
+        lost = re.findall(r"aws_eks_node_group\.(extra\d+)", done.err)
+        if done.code != 0 and lost:
+            # The other person previewed node groups that this design lacks.
+            assert all(name in path.read_text() and name not in before[0] for name in lost)
+        elif done.code != 0:
             assert any(spell(key) in done.err for key in KEYS), done.err
         elif self.tool != "terraform":  # whose preview is a generated project
             for key, value in self.clone.wanted.items():

@@ -56,7 +56,9 @@ def explain_lost_resources(request: ExportRequest, export: Export, path: Path) -
     lost = [address for address in old_addresses if address not in new_addresses]
     if not lost:
         return ""
-    return f"It was edited after the export, and a new one lacks {printable(', '.join(lost), 400)}."
+    # An export with another data folder, such as a colleague's, looks like an edit.
+    names = printable(", ".join(lost), 400)
+    return f"It has changed since your last export, and a new one lacks {names}."
 
 
 def _explain_cluster_file(request: ExportRequest, target: str, path: Path) -> str:
