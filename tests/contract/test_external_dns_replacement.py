@@ -4,8 +4,10 @@ import re
 
 import pytest
 
+from advisor import presets
 from advisor.formats.aws.steps.external_dns import plan_dns_replacement
 from advisor.formats.exporting.history import History
+from advisor.formats.steps.step import Consent
 from advisor.model import paths
 from tests.support.access_designs import EKS_TARGETS
 from tests.support.applied_folders import AppliedFolder
@@ -176,3 +178,25 @@ def test_only_what_an_earlier_export_installed_is_removed(exports, removed):
         titles = [step.title for step in plan_dns_replacement(design, history)]
         history = History(history.entries, design)
     assert titles == ([f"Remove the {removed} {NAME}"] if removed else [])
+
+
+def test_a_person_agrees_before_the_removal():
+    base = build_cluster("eks-standard", "eksctl", {})
+    history = History((), paths.replace(base, SETTINGS["add-on"]))
+    (step,) = plan_dns_replacement(paths.replace(base, SETTINGS["release"]), history)
+    effect, removal = step.parts
+    assert (effect.consent, "remove_dns_addon" in removal.words) == (Consent.PERSON, True)
+
+
+def test_an_installation_that_stays_is_not_recorded_as_retired():
+    design = build_cluster("eks-standard", "eksctl", SETTINGS["add-on"])
+    history = History((), design)
+    plan_dns_replacement(design, history)
+    assert not history.entries
+
+
+def test_the_external_dns_of_a_self_managed_cluster_is_no_predecessor():
+    changes = {"load_balancing.dns": "external-dns"}
+    history = History((), paths.replace(presets.load("ha-kops"), changes))
+    design = build_cluster("eks-standard", "eksctl", SETTINGS["add-on"])
+    assert plan_dns_replacement(design, history) == []

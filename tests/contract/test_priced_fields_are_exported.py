@@ -142,3 +142,12 @@ def test_a_value_that_a_built_in_node_pool_meets_needs_no_note(field, value):
 def test_a_nat_gateway_is_called_unused_only_if_the_nat_mode_needs_none(changes):
     coverage = coverage_of("kubeadm", replace(presets.load("ha-kops"), changes), CATALOG)
     assert not [each.path for each in coverage if "no route leads" in each.note]
+
+
+@pytest.mark.parametrize("changes", [{}, {"os": "windows", "image_family": "windows"}])
+def test_an_image_of_the_operating_system_needs_no_note(changes):
+    design = presets.load("ha-kops")
+    pool = "nodes.pools[workers]"
+    design = replace(design, {f"{pool}.{field}": value for field, value in changes.items()})
+    coverage = coverage_of("kubeadm", design, CATALOG)
+    assert not [each.path for each in coverage if "no Windows AMI" in each.note]

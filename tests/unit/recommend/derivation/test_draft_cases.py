@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from advisor.model import paths
 from advisor.model.derived_fields import HELD_TYPES
 from advisor.recommend.answers.applying import Answer, get_question
 from advisor.recommend.answers.given import read_given
@@ -13,6 +14,7 @@ from advisor.recommend.derivation import draft as draft_module
 from advisor.recommend.derivation.automatic_fixes import FixedDesign, fix_new_problems
 from advisor.recommend.derivation.draft import DraftBuilder, Overrides, RuledOut, name_obstacle
 from advisor.recommend.derivation.starting_design import build_starting_design
+from advisor.recommend.derivation_result import AutomaticFix
 from advisor.recommend.stages import Choice
 from tests.support.tables import PUBLIC_NODES, A, B, named_cases, workers
 from tests.unit.recommend.records import (
@@ -520,3 +522,14 @@ def test_automatic_fix(monkeypatch, fired, known, changes, keep, is_fixed):
     assert (after is not before, after.design.network.flow_logs) == (is_fixed, is_fixed)
     assert fixes == (((WARNING, ("network.flow_logs",), before, after),) if is_fixed else ())
     assert len(asked) <= 1
+
+
+def test_a_draft_has_the_design_and_the_list_of_its_fixes(monkeypatch):
+    def enable_flow_logs(evaluation, known, evaluator, rules, keep):
+        fixed = evaluator(paths.replace(evaluation.design, FLOW_LOGS))
+        return FixedDesign(fixed, (AutomaticFix(WARNING, tuple(FLOW_LOGS), evaluation, fixed),))
+
+    monkeypatch.setattr(draft_module, "fix_new_problems", enable_flow_logs)
+    draft = build(give())
+    assert draft.design.network.flow_logs
+    assert [fix.finding for fix in draft.fixes] == [WARNING]

@@ -366,6 +366,20 @@ BROKEN, WARNED = {"fired": [ERROR]}, {"fired": [finding("NET-1", "warning", "aut
             {},
             "accepted",
         ),
+        "a warning about nodes that are planned again": (
+            eks(),
+            ask("autoscaler", "karpenter"),
+            {},
+            WARNED,
+            "accepted",
+        ),
+        "a warning about the user's own node groups": (
+            eks(workers(labels={"team": "shop"})),
+            ask("autoscaler", "karpenter"),
+            {},
+            WARNED,
+            "kept",
+        ),
         "an autoscaler for the running nodes": (
             eks(EXISTS, {"autoscaling.engine": "none"}),
             ask("autoscaler", "cluster-autoscaler"),
