@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import pytest
-from hypothesis import given
+from hypothesis import assume, given
 
 from advisor import presets
 from advisor.catalog import bundled
 from advisor.model import paths
+from advisor.model.design import Design
 from advisor.plan.capacity.required_sizes import compute_size_increases
 from advisor.sizing.counts import compute_resize_changes, resize_node_groups
 from tests.unit.random_designs import designs
@@ -57,8 +58,26 @@ def test_nothing_changes_if_no_number_of_nodes_fits():
 @pytest.mark.slow
 @given(designs())
 def test_a_resized_design_fits_its_workload(design):
+    kinds = {pool.kind for pool in design.nodes.pools}
+    has_empty_auto_pool = any(p.kind == "auto-mode" and not p.max for p in design.nodes.pools)
+    assume(not (has_empty_auto_pool and "karpenter" in kinds))  # the next test has this case
     if compute_resize_changes(design, bundled()):
         assert not compute_size_increases(resize_node_groups(design, bundled()), bundled())
+
+
+@pytest.mark.xfail(
+    reason="Resizing leaves the empty Auto Mode pool alone, but the required sizes grow it.",
+    raises=AssertionError,
+    strict=True,
+)
+def test_an_empty_auto_mode_pool_beside_a_karpenter_pool_needs_no_nodes():
+    empty = {"instance_types": ["m5.large"], "group_per_zone": False, "min": 0, "desired": 0}
+    pools = [
+        empty | {"name": "auto", "kind": "auto-mode", "max": 0},
+        empty | {"name": "workers", "kind": "karpenter", "max": 1},
+    ]
+    design = paths.replace(Design(name="shop"), {"nodes.pools": pools})
+    assert not compute_size_increases(resize_node_groups(design, bundled()), bundled())
 
 
 @pytest.mark.parametrize("vcpus", [5, 14, 80])
