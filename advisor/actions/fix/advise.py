@@ -30,7 +30,7 @@ from advisor.changes import EditFacts, Loss, LossKind, list_losses
 from advisor.errors import (
     AdvisorError,
 )
-from advisor.evaluate import Evaluation, check_design_transition
+from advisor.evaluate import Evaluation, add_architecture_advice, check_design_transition
 from advisor.formats.import_result import FileFinding, ImportResult
 from advisor.formats.importer import import_file
 from advisor.formats.registry import get_reader
@@ -118,7 +118,7 @@ def propose_edits(
         remaining_file_findings=_list_remaining_file_findings(edit, fixes.repairs, warnings),
         replaced_groups=edit.replaced_groups,
         edit_error=fixes.error,
-        added_findings=edit.added_findings,
+        added_findings=_list_added_findings(edit, cluster),
         losses=fixes.edit.rollout_losses,
         remaining=remaining,
     )
@@ -191,7 +191,7 @@ def advise_edit(cluster: Cluster, edit: VerifiedEdit, intended: Design) -> Advic
         editable=any(file.editable for file in edit.before.input.files),
         field_edits=edit.field_edits,
         replaced_groups=edit.replaced_groups,
-        added_findings=edit.added_findings,
+        added_findings=_list_added_findings(edit, cluster),
         losses=edit.rollout_losses,
     )
     if not result.edits:
@@ -334,6 +334,19 @@ def _list_remaining_file_findings(
         for check in _get_import(edit.after).findings
         if (key := (check.finding.rule, check.finding.path, check.finding.message)) in reported
     )
+
+
+def _list_added_findings(edit: VerifiedEdit, cluster: Cluster) -> tuple[Finding, ...]:
+    """Return the findings that ``check`` gains, with those that matter only in production."""
+    if cluster.context.environment is not None or not edit.texts:
+        return edit.added_findings
+    before, after = (
+        add_architecture_advice(files.evaluation, cluster.context.rules).findings.fired
+        for files in (edit.before, edit.after)
+    )
+    known_ids = {rule for finding in before for rule in finding.ids}
+    risks = (each for each in after if each.assumes_production and each.rule not in known_ids)
+    return (*edit.added_findings, *risks)
 
 
 def _add_effects(result: AdviceResult, edit: VerifiedEdit) -> AdviceResult:

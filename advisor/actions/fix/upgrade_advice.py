@@ -40,6 +40,7 @@ def advise_first_upgrade_step(cluster: Cluster) -> AdviceResult:
         edits=result.list_edits(0),
         lost_settings=step.lost,
         risks=step.risks,
+        added_findings=step.added_findings,
         upgrade=result,
         remaining=cluster.evaluation.findings.fired,
     )

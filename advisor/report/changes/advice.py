@@ -253,7 +253,7 @@ def format_manual_steps(
         advice.transition,
         advice.replaced_groups,
         advice.risks,
-        advice.added_findings,
+        () if advice.upgrade else advice.added_findings,  # the upgrade step lists them
         advice.rollout,
         advice.losses,
     )
