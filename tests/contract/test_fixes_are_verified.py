@@ -12,9 +12,12 @@ from functools import cache
 
 import pytest
 
-from advisor import api
+from advisor import api, presets
 from advisor.actions.fix.advise import save_in_place
+from advisor.catalog import bundled
 from advisor.errors import AdvisorError
+from advisor.formats import writing
+from advisor.model import paths
 from advisor.rules import Severity
 from advisor.store.designs import DesignStore
 from tests.corpus.program import DAY
@@ -69,13 +72,49 @@ def assert_edit_is_as_reported(cluster, request, store):
     resolved = {rule for fix in fixes for rule in (fix.finding.rule, *fix.effect.clears)}
     assert not resolved & list_ids(after), case
     added = {finding.rule for finding in after if list_ids(before).isdisjoint(finding.ids)}
-    assert added <= list_ids(advice.added_findings), case
+    reported = list_ids(advice.added_findings)
+    if advice.upgrade:  # the findings about the new version are an effect of the fix
+        reported.update(rule for fix in fixes for rule in fix.effect.appears)
+    assert added <= reported, case
     if not advice.renamed_keys:  # a key that is no longer ignored can reveal an error
         assert Severity.ERROR not in {finding.severity for finding in advice.added_findings}, case
     return [fix.finding.rule for fix in fixes]
 
 
+def advise_on_export(folder, changes, rule, **options):
+    design = paths.replace(presets.load("eks-standard"), changes)
+    path = folder / "cluster.yaml"
+    path.write_text(writing.export("cloudformation", design, bundled()).text)
+    return api.advise(api.load(path, api.Context.create(at=DAY, **options)), rule_ids=[rule])
+
+
+EFA = {"nodes.pools[workers].efa": True, "nodes.pools[workers].group_per_zone": False}
+
+
+@pytest.mark.parametrize(
+    ("changes", "environment", "added"),
+    [
+        (EFA, None, ["AZ-004"]),
+        (EFA, "development", []),
+        (EFA | {"network.nat.mode": "single"}, None, ["AZ-004"]),
+    ],
+    ids=["unknown environment", "development", "a risk that was there before"],
+)
+def test_a_fix_names_the_risk_that_it_adds_for_production(tmp_path, changes, environment, added):
+    advice = advise_on_export(tmp_path, changes, "NODE-036", environment=environment)
+    assert advice.repairs.made
+    assert [each.rule for each in advice.added_findings if each.assumes_production] == added
+
+
+def test_an_upgrade_step_has_its_added_findings(tmp_path):
+    changes = {"kubernetes.version": "1.34", "control_plane.support_type": "extended"}
+    advice = advise_on_export(tmp_path, changes, "UPG-002")
+    assert "UPG-015" in list_ids(advice.added_findings)
+
+
 def pytest_generate_tests(metafunc):
+    if "kind" not in metafunc.fixturenames:
+        return
     # Most mutants are unreadable or have nothing to fix, so a small sample says little.
     mutants = ["mutants"] if metafunc.config.getoption("exhaustive") else []
     metafunc.parametrize("kind", ["manifests", "examples", "designs", *mutants])
