@@ -6,7 +6,8 @@ applies_to: [any]
 since: 0.1.0
 when: >-
   design.control_plane.endpoint.public
-  && (design.control_plane.managed || design.control_plane.api_scheme == "public")
+  && (design.control_plane.managed || design.control_plane.api_scheme == "public"
+    || (design.control_plane.api_load_balancer == "none" && design.network.node_subnets == "public"))
   && design.control_plane.endpoint.public_cidrs.exists(c,
     ["192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24", "2001:db8::/32"]
     .exists(example, covers(example, c)))
@@ -45,6 +46,8 @@ examples:
     - {preset: eks-standard}
     - preset: eks-standard
       set: {control_plane.endpoint.public_cidrs: [8.8.4.0/24, "2001:db8:7::/48"]}
+    - preset: ha-kops
+      set: {control_plane.api_scheme: internal, control_plane.api_load_balancer: none, network.node_subnets: public}
   quiet:
     - {preset: eks-standard, set: {control_plane.endpoint.public_cidrs: [8.8.4.0/24]}}
     - {preset: eks-private}

@@ -6,7 +6,7 @@ from ipaddress import ip_network
 from typing import Final
 
 from advisor.model.design import Design, is_imported
-from advisor.model.vocabulary import Scheme
+from advisor.model.vocabulary import ApiLoadBalancer, NodeSubnets, Scheme
 
 EXAMPLE_HOSTED_ZONE: Final = "example.com"
 _EXAMPLE_BUCKET: Final = "example-com"
@@ -27,7 +27,12 @@ def is_example_cidr(cidr: str) -> bool:
 def list_example_cidrs(design: Design) -> list[str]:
     """Return the example CIDRs in the allowlist of a public API."""
     plane = design.control_plane
-    if not plane.endpoint.public or not (plane.managed or plane.api_scheme == Scheme.PUBLIC):
+    is_on_public_nodes = (
+        plane.api_load_balancer == ApiLoadBalancer.NONE
+        and design.network.node_subnets == NodeSubnets.PUBLIC
+    )
+    is_public = plane.managed or plane.api_scheme == Scheme.PUBLIC or is_on_public_nodes
+    if not (plane.endpoint.public and is_public):
         return []
     return [cidr for cidr in plane.endpoint.public_cidrs if is_example_cidr(cidr)]
 
