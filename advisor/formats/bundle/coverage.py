@@ -149,9 +149,8 @@ def _assess_placeholder_pods(design: Design, installation: Installation) -> dict
         return {}
     verdict = expressed(find_main_file(addon) or INSTALL)
     pools = [pool for pool in design.nodes.pools if exports_placeholder_pods(pool, design)]
-    fields = (
-        f"nodes.pools[{p.name}].{name}" for p in pools for name in ("min", "placeholder_pods")
-    )
+    fields = [f"nodes.pools[{pool.name}].min" for pool in pools]
+    fields += [f"nodes.pools[{p.name}].placeholder_pods" for p in pools if p.placeholder_pods]
     return dict.fromkeys((CAPACITY_FIELD, *fields), verdict)
 
 

@@ -81,7 +81,7 @@ delivers:
   - $if (design.load_balancing.kind == "alb") == cluster.behind_alb: [load_balancing.kind]
   - $if cluster.target_type == design.load_balancing.target_type: [load_balancing.target_type]
   - $if cluster.tls == design.load_balancing.tls: [load_balancing.tls]
-  - $if cluster.tls_policy != "": [load_balancing.tls_policy]
+  - $if cluster.tls_policy != "" && design.load_balancing.tls_policy != "default": [load_balancing.tls_policy]
   - $if cluster.example_host != null: [load_balancing.domain]
 manual_steps:
   - $if cluster.behind_alb && cluster.target_type == "instance":

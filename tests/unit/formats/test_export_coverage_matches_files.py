@@ -88,6 +88,9 @@ IMPLIED = (
     "autoscaling.interruption",  # EKS always drains the nodes that it manages
     "load_balancing.controller",  # Auto Mode brings it
     "load_balancing.tls",  # addons.cert_manager installs it
+    "load_balancing.tls_policy",  # the ALB of a Gateway always names a policy
+    "network.endpoints_exist",  # eksctl adds no gateway endpoint to an existing VPC
+    ".placeholder_pods",  # a goal that needs spare nodes brings them
     "security.network_policy",  # Cilium and Calico enforce it unasked
     "network.nat.mode",  # several modes mean no gateway
     ".auto_repair",  # Cluster API always checks the health of machines
@@ -155,6 +158,8 @@ def variants(target: str, design: Design, varied: list[Field]) -> Iterator[tuple
         for other in others(field):
             try:
                 variant = replace(design, {field.path: other})
+                if any(pool.desired and not pool.max for pool in variant.nodes.pools):
+                    continue  # the group is not exported, but the quota check counts its nodes
                 if variant != design and field.path != "control_plane.managed":
                     yield field.path, other, export(target, variant, CATALOG)
             except (ValidationError, AdvisorError):

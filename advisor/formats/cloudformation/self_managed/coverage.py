@@ -44,6 +44,7 @@ from advisor.formats.exporting.common_coverage import (
     multi_region_coverage,
 )
 from advisor.formats.exporting.draft import has_api_load_balancer, has_dns_zone, has_private_nodes
+from advisor.formats.exporting.private_api import is_api_private
 from advisor.formats.kubeadm.coverage import (
     assess_kubernetes_version,
     build_node_setting_coverage,
@@ -410,6 +411,8 @@ def _assess_network(draft: KubeadmDraft) -> CoverageTable:
     new = creates_vpc(design)
     vpc = expressed("AWS::EC2::VPC") if new else INFORMS
     endpoints = len(list_endpoint_services(design)) == len(set(design.network.endpoints))
+    # A public load balancer admits only its allowlist.
+    admits_clients = not has_public_api_load_balancer(design) or is_api_private(design)
     return {
         "network.vpc_id": only_when(bool, expressed("VpcId")),
         "network.vpc_cidr": expressed("AWS::EC2::VPC.CidrBlock") if new else expressed(_RULE),
@@ -424,9 +427,11 @@ def _assess_network(draft: KubeadmDraft) -> CoverageTable:
                 _RULE,
                 "the export allows the peer CIDRs to reach the Kubernetes API; create the "
                 "peering connections and routes separately",
-            ),
+            )
+            if admits_clients
+            else not_expressible("create the VPC peering connections and their routes separately"),
         ),
-        **api_client_coverage(design, expressed(_RULE)),
+        **api_client_coverage(design, expressed(_RULE) if admits_clients else INFORMS),
         "network.subnets[].zone": approximated(
             _SUBNET, "if an AZ has several suitable subnets, instances use the first one listed"
         ),
