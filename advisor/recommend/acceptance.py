@@ -207,7 +207,7 @@ def list_net_changes(
     preview: Preview,
     context: DerivationContext,
 ) -> tuple[Departure, ...]:
-    """Return each need, answer, set of nodes and fixed field that differs from ``before``."""
+    """Return each need, answer, set of nodes and automatic fix that differs from ``before``."""
     changes = (
         *_iter_met_needs(before, derivation.design, context),
         *_iter_changed_answers(before, derivation, run, preview),
@@ -215,10 +215,10 @@ def list_net_changes(
         *_iter_changed_nodes(before, derivation, context),
     )
     listed_fields = {change.decision.path for change in changes}
-    return (*changes, *_iter_fixed_fields(before, derivation, listed_fields))
+    return (*changes, *_iter_automatic_fixes(before, derivation, listed_fields))
 
 
-def _iter_fixed_fields(
+def _iter_automatic_fixes(
     before: Design, derivation: Derivation, listed_fields: Collection[str]
 ) -> Iterator[Departure]:
     """Yield each other field that an automatic fix changed. A fix's first field has its cost."""

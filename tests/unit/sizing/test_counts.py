@@ -66,11 +66,11 @@ def test_a_resized_design_fits_its_workload(design):
 
 
 @pytest.mark.xfail(
-    reason="Resizing leaves the empty Auto Mode pool alone, but the required sizes grow it.",
+    reason="Resizing leaves the empty Auto Mode NodePool alone, but the required sizes grow it.",
     raises=AssertionError,
     strict=True,
 )
-def test_an_empty_auto_mode_pool_beside_a_karpenter_pool_needs_no_nodes():
+def test_an_empty_node_pool_of_auto_mode_beside_karpenter_needs_no_nodes():
     empty = {"instance_types": ["m5.large"], "group_per_zone": False, "min": 0, "desired": 0}
     pools = [
         empty | {"name": "auto", "kind": "auto-mode", "max": 0},
