@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.conformance, pytest.mark.long, pytest.mark.needs("tofu
 
 BATCH_SIZE = 2_000
 EXPRESSIONS = sample_size("TERRAFORM_EXPRESSIONS", default=2_000, full=20_000)
-NEGATIVE_ZERO = re.compile(r"-(?=0(?:\.0+)?(?![.\d]))")
+NEGATIVE_ZERO = re.compile(r"(?<!\w)-(?=0(?:\.0+)?(?![.\d]))")
 EXPRESSIONS_BY_KNOWN_FAULT = {
     "Zero has no sign, so Terraform's -0 is 0.": ["tostring(-1 * 0)"],
     "A conditional with an invalid branch, or with branches that Terraform cannot unify.": [

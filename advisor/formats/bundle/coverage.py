@@ -43,6 +43,7 @@ from advisor.plan.provisioning import uses_existing_endpoints
 from advisor.plan.regions.failover import choose_snapshot_interval_hours
 from advisor.plan.traffic.replication import backup_regions
 
+_TXT_PREFIX: Final = "load_balancing.dns_txt_prefix"
 _POLICY: Final = "security.network_policy"
 _ENFORCED_ANYWAY: Final = Verdict(
     State.INFORMS_ONLY, note="the CNI enforces network policies either way", setup=Setup.NO_EFFECT
@@ -69,6 +70,8 @@ def add_deployment_coverage(
         has_enforcer = any(_POLICY in addon.delivers for addon in installation.addons)
         is_enforced = has_enforcer or design.network.network_policy_agent
         verdicts[_POLICY] = _ENFORCED_ANYWAY if is_enforced else own[_POLICY]
+    if any(_TXT_PREFIX in addon.delivers for addon in installation.addons):
+        verdicts[_TXT_PREFIX] = verdicts["load_balancing.dns"]  # also in an EKS add-on's values
     verdicts |= dict(_assess_installed_addons(own, design, installation))
     verdicts |= _assess_placeholder_pods(design, installation)
     verdicts |= _assess_backups(design, installation, replicates_etcd_backups)

@@ -88,9 +88,6 @@ def _build_load_balancing_coverage(draft: CapaDraft) -> CoverageTable:
         "load_balancing.dns": only_when(
             lambda dns: dns == ServiceDns.EXTERNAL_DNS, _assess_external_dns(draft)
         ),
-        "load_balancing.dns_txt_prefix": only_when(
-            bool, _assess_external_dns(draft) if _has_external_dns_addon(draft) else INFORMS
-        ),
         "load_balancing.tls": only_when(
             lambda tls: tls == Tls.CERT_MANAGER,
             INFORMS
@@ -116,12 +113,8 @@ def _assess_load_balancer_controller(field: Field) -> Verdict:
             return INFORMS
 
 
-def _has_external_dns_addon(draft: CapaDraft) -> bool:
-    return is_eks(draft.design) and uses_external_dns_addon(draft.design)
-
-
 def _assess_external_dns(draft: CapaDraft) -> Verdict:
-    if _has_external_dns_addon(draft):
+    if is_eks(draft.design) and uses_external_dns_addon(draft.design):
         return expressed("AWSManagedControlPlane.spec.addons[external-dns]")
     return NO_ADDON
 

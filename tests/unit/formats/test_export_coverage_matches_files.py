@@ -18,6 +18,7 @@ from advisor.formats.coverage import Field, State, fields
 from advisor.formats.writing import Export, coverage_of, export, targets
 from advisor.model.design import Design
 from advisor.model.paths import replace
+from advisor.plan.nodes.zone_capacity import needs_spare_nodes
 from tests.unit.formats.capa import test_export_coverage as capa
 from tests.unit.formats.cloudformation import test_export_coverage as eks_stack
 from tests.unit.formats.cloudformation import test_export_self_managed_coverage as own_stack
@@ -88,15 +89,14 @@ IMPLIED = (
     "autoscaling.interruption",  # EKS always drains the nodes that it manages
     "load_balancing.controller",  # Auto Mode brings it
     "load_balancing.tls",  # addons.cert_manager installs it
-    "load_balancing.tls_policy",  # the ALB of a Gateway always names a policy
-    "network.endpoints_exist",  # eksctl adds no gateway endpoint to an existing VPC
-    ".placeholder_pods",  # a goal that needs spare nodes brings them
     "security.network_policy",  # Cilium and Calico enforce it unasked
     "network.nat.mode",  # several modes mean no gateway
     ".auto_repair",  # Cluster API always checks the health of machines
     ".os",  # the image family says Windows
 )
 """Fields that an export may say before they are asked for."""
+
+EMPTY_GROUP_SIZE = "nodes.pools[empty].desired"
 
 BESIDE_THE_CLUSTER = (
     "profile", "origin.", "goals.", "workload.", "quotas.", "assumptions.", "regions.", "mesh.",
@@ -158,8 +158,6 @@ def variants(target: str, design: Design, varied: list[Field]) -> Iterator[tuple
         for other in others(field):
             try:
                 variant = replace(design, {field.path: other})
-                if any(pool.desired and not pool.max for pool in variant.nodes.pools):
-                    continue  # the group is not exported, but the quota check counts its nodes
                 if variant != design and field.path != "control_plane.managed":
                     yield field.path, other, export(target, variant, CATALOG)
             except (ValidationError, AdvisorError):
@@ -171,6 +169,17 @@ def written(found: Export) -> str:
     files = [each for each in (*found.files, *found.deployment_files) if each.name != "smoke.sh"]
     text = "\n".join((found.text, *(f"{each.name}\n{each.text}" for each in files)))
     return "\n".join((re.sub(r"(?m)^ *#.*\n| +# .*", "", text), *found.commands))
+
+
+def is_implied(path: str, target: str, design: Design) -> bool:
+    """Return whether the export may have a field's effect before the field asks for it."""
+    if path == "load_balancing.tls_policy":  # the ALB of a Gateway always names a policy
+        return design.load_balancing.ingress == "gateway-api-alb"
+    if path == "network.endpoints_exist":  # these add no gateway endpoint to an existing VPC
+        return target in ("eksctl", "capa") and design.network.endpoints == ("s3",)
+    if path.endswith(".placeholder_pods"):  # a goal that needs spare nodes brings them
+        return any(needs_spare_nodes(pool, design) for pool in design.nodes.pools)
+    return path.endswith(IMPLIED)
 
 
 def untruths(target: str, design: Design, varied: list[Field]) -> Iterator[str]:
@@ -186,8 +195,8 @@ def untruths(target: str, design: Design, varied: list[Field]) -> Iterator[str]:
                 if missing := names_missing(place, text + other):
                     yield f"{path} is said to stand at {place}, but there is no {missing[0]}"
         elif after.header == before.header and after.commands == before.commands:
-            newly = states == {State.EXPRESSED, State.INFORMS_ONLY} and not path.endswith(IMPLIED)
-            if newly or states == {State.EXPRESSED}:
+            newly = states == {State.EXPRESSED, State.INFORMS_ONLY}
+            if (newly and not is_implied(path, target, design)) or states == {State.EXPRESSED}:
                 yield f"{path} is expressed, but {value} changes nothing"
 
 
@@ -213,7 +222,20 @@ def test_no_target_goes_unchecked() -> None:
 def test_verdicts_are_true(target: str, number: int, pytestconfig: pytest.Config) -> None:
     """What is expressed changes the export, at a place that exists; what only informs does not."""
     varied = list_fields_to_vary(target, number, exhaustive=pytestconfig.getoption("exhaustive"))
+    varied = [field for field in varied if field.path != EMPTY_GROUP_SIZE]
     assert list(untruths(target, DESIGNS[target][number], varied)) == []
+
+
+@pytest.mark.long
+@pytest.mark.xfail(
+    reason="The quota check counts the desired nodes of a group whose maximum is 0.",
+    raises=AssertionError,
+    strict=True,
+)
+def test_the_desired_size_of_a_group_that_is_not_exported_changes_nothing() -> None:
+    for design in own_stack.bases():
+        varied = [field for field in fields(design) if field.path == EMPTY_GROUP_SIZE]
+        assert list(untruths("cloudformation", design, varied)) == []
 
 
 @pytest.mark.slow(except_first=True)

@@ -223,9 +223,6 @@ def build_load_balancing_coverage(
             lambda dns: dns == ServiceDns.EXTERNAL_DNS,
             expressed(addon("external-dns")) if uses_external_dns_addon(design) else NO_ADDON,
         ),
-        "load_balancing.dns_txt_prefix": only_when(
-            bool, expressed(addon("external-dns")) if uses_external_dns_addon(design) else INFORMS
-        ),
         "load_balancing.tls": only_when(
             lambda tls: tls == Tls.CERT_MANAGER,
             cert_manager
