@@ -153,7 +153,8 @@ def _build_etcd_network_coverage(draft: KubeadmDraft) -> CoverageTable:
     if not has_dedicated_etcd(draft.design):
         return {}
     listed = bool(draft.design.network.subnets)
-    where = ("node_subnets", "subnets[].zone", "subnets[].cidr") if listed else ("vpc_cidr",)
+    listed_fields = ("node_subnets", "subnets[].zone", "subnets[].cidr")
+    where = listed_fields if listed else ("vpc_cidr", "subnet_layout")
     role = approximated(
         addresses.target, "the export places etcd members in subnets whose role is private or node"
     )

@@ -96,7 +96,11 @@ IMPLIED = (
 )
 """Fields that an export may say before they are asked for."""
 
-EMPTY_GROUP_SIZE = "nodes.pools[empty].desired"
+UNUSED_SIZES = [
+    ("cloudformation", 14, "nodes.pools[empty].desired"),  # its maximum is 0
+    ("capa", 2, "nodes.pools[spot].max"),  # there is no autoscaler
+    ("capa", 2, "nodes.pools[half].max"),
+]
 
 BESIDE_THE_CLUSTER = (
     "profile", "origin.", "goals.", "workload.", "quotas.", "assumptions.", "regions.", "mesh.",
@@ -222,20 +226,21 @@ def test_no_target_goes_unchecked() -> None:
 def test_verdicts_are_true(target: str, number: int, pytestconfig: pytest.Config) -> None:
     """What is expressed changes the export, at a place that exists; what only informs does not."""
     varied = list_fields_to_vary(target, number, exhaustive=pytestconfig.getoption("exhaustive"))
-    varied = [field for field in varied if field.path != EMPTY_GROUP_SIZE]
+    varied = [field for field in varied if (target, number, field.path) not in UNUSED_SIZES]
     assert list(untruths(target, DESIGNS[target][number], varied)) == []
 
 
 @pytest.mark.long
 @pytest.mark.xfail(
-    reason="The quota check counts the desired nodes of a group whose maximum is 0.",
+    reason="The quota check counts the sizes that an export does not use.",
     raises=AssertionError,
     strict=True,
 )
-def test_the_desired_size_of_a_group_that_is_not_exported_changes_nothing() -> None:
-    for design in own_stack.bases():
-        varied = [field for field in fields(design) if field.path == EMPTY_GROUP_SIZE]
-        assert list(untruths("cloudformation", design, varied)) == []
+@pytest.mark.parametrize(("target", "number", "path"), UNUSED_SIZES)
+def test_an_unused_size_changes_nothing(target: str, number: int, path: str) -> None:
+    design = DESIGNS[target][number]
+    varied = [field for field in fields(design) if field.path == path]
+    assert list(untruths(target, design, varied)) == []
 
 
 @pytest.mark.slow(except_first=True)
