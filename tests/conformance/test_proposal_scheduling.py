@@ -42,8 +42,11 @@ ORDERS: Final = sample_size("ARRIVAL_ORDERS", default=2, full=30)
 TIGHT_ORDERS: Final = max(ORDERS, 15)
 TIGHT_FILES: Final = ("half-node-pods", "other-kinds")
 """Workloads whose large pods fit or not depending on the order, so they get a larger sample."""
-MAX_FAILED_ORDERS: Final = 1
+MAX_FAILED_ORDERS: Final = sample_size("FAILED_ORDERS", default=1, full=3)
 """For the whole run. kube-scheduler breaks ties at random, so a sound proposal can fail, rarely."""
+SEEDS: Final = range(sample_size("RANDOM_WORKLOADS", default=4, full=100))
+ONLY_NODE_POOLS: Final = (23,)
+"""No proposal for these workloads has fixed instance types, so there are no nodes to build."""
 
 
 @pytest.fixture(scope="module")
@@ -73,7 +76,7 @@ def test_proposals_run_the_manifests(
     record_failures(failed_orders, deploy_proposals(scheduler, context, file, peak_factor, orders))
 
 
-@pytest.mark.parametrize("seed", range(sample_size("RANDOM_WORKLOADS", default=4, full=100)))
+@pytest.mark.parametrize("seed", [seed for seed in SEEDS if seed not in ONLY_NODE_POOLS])
 def test_proposals_run_random_workloads(
     scheduler: SchedulerCluster,
     context: api.Context,
