@@ -380,6 +380,13 @@ BROKEN, WARNED = {"fired": [ERROR]}, {"fired": [finding("NET-1", "warning", "aut
             WARNED,
             "kept",
         ),
+        "a warning about another question beside them": (
+            eks(workers(labels={"team": "shop"})),
+            SINGLE,
+            {},
+            {"fired": [WARNING]},
+            "accepted",
+        ),
         "an autoscaler for the running nodes": (
             eks(EXISTS, {"autoscaling.engine": "none"}),
             ask("autoscaler", "cluster-autoscaler"),
