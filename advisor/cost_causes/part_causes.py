@@ -65,8 +65,14 @@ class ExplainedPart(NamedTuple):
     """``usd`` as the table shows it."""
 
 
-def explain_parts(first: Evaluation, other: Evaluation, limit: int) -> tuple[ExplainedPart, ...]:
-    """Return the largest differences, led by one that moves the total in its direction."""
+def explain_parts(
+    first: Evaluation, other: Evaluation, limit: int, required: Sequence[str] = ()
+) -> tuple[ExplainedPart, ...]:
+    """Return the largest differences, led by one that moves the total in its direction.
+
+    Args:
+        required: The labels of parts to add beyond ``limit``, however little they differ.
+    """
     if not first.bill.omits_same_items(other.bill):
         return ()
     split = split_costs(
@@ -79,6 +85,7 @@ def explain_parts(first: Evaluation, other: Evaluation, limit: int) -> tuple[Exp
     parts_with_total = [p for p in parts if (p.amounts[1] > p.amounts[0]) == is_costlier]
     leading = parts_with_total[:1]
     shown = [*leading, *(part for part in large if part not in leading)][:limit]
+    shown += [part for part in parts if part.label in required and part not in shown]
     return tuple(
         ExplainedPart(
             part.label,

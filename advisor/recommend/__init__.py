@@ -11,8 +11,9 @@ from advisor.recommend.answers.applying import AnswerContext, QuestionKey
 from advisor.recommend.ranking.requirements import Requirement, list_requirements
 
 if TYPE_CHECKING:
+    from advisor.recommend.difference import Difference, list_new_findings
     from advisor.recommend.options.advice import Accepted, Advice, Departure, Recommendation
-    from advisor.recommend.options.option_rows import FieldChange, OptionRow, list_new_findings
+    from advisor.recommend.options.option_rows import OptionRow
     from advisor.recommend.ranking.ordering import Criterion
     from advisor.recommend.ranking.verdict import Verdict, choose_design
     from advisor.recommend.recommender import Recommender
@@ -22,13 +23,13 @@ _LAZY_MODULES: Final = {
     "Advice": "options.advice",
     "Criterion": "ranking.ordering",
     "Departure": "options.advice",
-    "FieldChange": "options.option_rows",
+    "Difference": "difference",
     "OptionRow": "options.option_rows",
     "Recommendation": "options.advice",
     "Recommender": "recommender",
     "Verdict": "ranking.verdict",
     "choose_design": "ranking.verdict",
-    "list_new_findings": "options.option_rows",
+    "list_new_findings": "difference",
 }
 """Imported on first use, because the wizard's first paint compares no options."""
 
@@ -46,7 +47,7 @@ __all__ = [
     "AnswerContext",
     "Criterion",
     "Departure",
-    "FieldChange",
+    "Difference",
     "OptionRow",
     "QuestionKey",
     "Recommendation",

@@ -9,13 +9,13 @@ from typing import Any, Final, NamedTuple
 from advisor import decisions
 from advisor.decisions.questions.company import describe_changed_entries
 from advisor.decisions.wording.field_titles import name_field, name_setting
+from advisor.decisions.wording.labels import label_value
 from advisor.errors import NotFoundError
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.documents.folder_design import NOT_DEPLOYED
 from advisor.model.text import printable
 
-_MAX_VALUE_LENGTH: Final = 80
 _PRESENT: Final = "present"
 """Stands for all fields of a node group or another list item."""
 
@@ -105,23 +105,3 @@ def list_field_changes(before: Design, after: Design) -> Iterator[FieldChange]:
         is_empty_map = (change.old, change.new) in (({}, None), (None, {}))  # its keys are listed
         if not is_empty_map and not change.path.startswith(tuple(group_paths)):
             yield change
-
-
-def label_value(path: str, value: Any) -> str:
-    """Return a plain value of the field at ``path`` in the words of its question."""
-    decision = decisions.find_decision_by_path(path)
-    if value is None:
-        options = decision.options if decision else ()
-        return next((option.label for option in options if option.value is None), "not set")
-    text = decisions.label(path, value) if decision else _spell_value(path, value)
-    return printable(text, _MAX_VALUE_LENGTH)
-
-
-def _spell_value(path: str, value: Any) -> str:
-    """Format the value of a field without a question, which can hold any lists and mappings."""
-    if isinstance(value, list):
-        return ", ".join(_spell_value(path, each) for each in value) or "none"
-    if isinstance(value, dict) and "name" not in value:
-        entries = (f"{key}={_spell_value(path, each)}" for key, each in value.items())
-        return " ".join(entries) or "none"
-    return decisions.label(path, value)

@@ -13,6 +13,7 @@ _SECTION_TITLES: Final = {
     "control_plane": "Control plane",
     "etcd.backup": "etcd backups",
     "network": "Network",
+    "nodes.pools": "Node groups",
     "nodes.pools[]": "Node group",
     "security": "Security",
 }

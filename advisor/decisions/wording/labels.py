@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import re
+from typing import Final
 
 from advisor.decisions.company_notation import summarize_roles
 from advisor.decisions.decision import Decision, Input, Value
 from advisor.decisions.notation import STRUCTURED_INPUTS, format_structured_answer
 from advisor.decisions.registry import are_values_equal, find_decision_by_path
 from advisor.model.base import Section
+from advisor.model.text import printable
+
+_MAX_VALUE_LENGTH: Final = 80
 
 
 def label(path: str, value: Value) -> str:
@@ -29,6 +33,26 @@ def label(path: str, value: Value) -> str:
             return "all cluster AZs"  # an empty list inherits the cluster's AZs
         return ", ".join(_format_single_value(decision, each) for each in value) or "none"
     return _format_single_value(decision, value)
+
+
+def label_value(path: str, value: Value) -> str:
+    """Return a plain value of the field at ``path`` in the words of its question."""
+    decision = find_decision_by_path(path)
+    if value is None:
+        options = decision.options if decision else ()
+        return next((option.label for option in options if option.value is None), "not set")
+    text = label(path, value) if decision else _spell_value(path, value)
+    return printable(text, _MAX_VALUE_LENGTH)
+
+
+def _spell_value(path: str, value: Value) -> str:
+    """Format the value of a field without a question, which can hold any lists and mappings."""
+    if isinstance(value, list):
+        return ", ".join(_spell_value(path, each) for each in value) or "none"
+    if isinstance(value, dict) and "name" not in value:
+        entries = (f"{key}={_spell_value(path, each)}" for key, each in value.items())
+        return " ".join(entries) or "none"
+    return label(path, value)
 
 
 def _format_single_value(decision: Decision | None, value: Value) -> str:

@@ -11,7 +11,8 @@ from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import NatMode
-from advisor.recommend.options.option_rows import OptionRow, list_new_findings
+from advisor.recommend.difference import list_new_findings
+from advisor.recommend.options.option_rows import OptionRow
 from advisor.recommend.ranking.price_split import price_on_workers_of
 from advisor.rules.order import sort_findings
 

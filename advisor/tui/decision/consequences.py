@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from itertools import compress
 from typing import TYPE_CHECKING, Final
 
@@ -23,7 +23,6 @@ from advisor.tui.rendering.outcomes import OUTCOME_SYMBOLS, describe_outcome
 from advisor.tui.rendering.theme import ERROR, SEVERITY_SYMBOLS, SUCCESS, WARNING
 
 if TYPE_CHECKING:
-    from advisor.evaluate import Evaluation
     from advisor.recommend import OptionRow
 
 NEW_CLUSTER: Final = "▲ Needs a new cluster"
@@ -41,11 +40,7 @@ def list_consequences(
     if row.refused:
         return [Content.styled(f"✖ {row.refused}", ERROR)]
     required = {result.scenario.id for result in row.baseline.scenarios.required}
-    changes = [
-        change
-        for change in sort_scenario_changes(row.scenario_changes, row.baseline)
-        if change.scenario.id in scenarios
-    ]
+    changes = [change for change in row.scenario_changes if change.scenario.id in scenarios]
     worse = [change for change in changes if change.worse]
     is_grave = [c.scenario.id in required and c.after.outcome is not Outcome.UNKNOWN for c in worse]
     advice = [finding for finding in row.caused_problems if finding.severity is Severity.ADVICE]
@@ -121,7 +116,7 @@ def list_failure_causes(row: OptionRow) -> list[Content]:
     """List each scenario that an option makes worse, with the cause."""
     return [
         Content.styled(f"{symbol} {name_failure(change.scenario)}: {change.cause}", style)
-        for change in sort_scenario_changes(row.scenario_changes, row.baseline)
+        for change in row.scenario_changes
         for symbol, style in [OUTCOME_SYMBOLS[change.after.outcome]]
         if change.worse
     ]
@@ -150,18 +145,3 @@ def _render_scenario_change(change: ScenarioChange) -> Content:
         result = change.cause
     symbol, style = OUTCOME_SYMBOLS[outcome]
     return Content.styled(f"{symbol} {name_failure(change.scenario)}: {result}", style)
-
-
-def sort_scenario_changes(
-    changes: Iterable[ScenarioChange], baseline: Evaluation
-) -> list[ScenarioChange]:
-    """Put the required scenarios first, and then those in which the outcome is an outage."""
-    required = {result.scenario.id for result in baseline.scenarios.required}
-    return sorted(
-        changes,
-        key=lambda change: (
-            change.scenario.id not in required,
-            -max(change.before.outcome.rank, change.after.outcome.rank),
-            change.scenario.id is not ScenarioId.ZONE,
-        ),
-    )

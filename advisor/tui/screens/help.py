@@ -120,8 +120,7 @@ def _render_option_help(choice: QuestionChoice, row: OptionRow | None) -> Conten
         lines += list_consequences(row)
         lines.append(Content(explain_setup(row)))
         lines += (
-            Content.styled(f"  {change.title}: {change.before} → {change.after}", MUTED)
-            for change in row.dependent_changes
+            Content.styled(f"  {change.describe('→')}", MUTED) for change in row.dependent_changes
         )
     return Content("\n").join(line for line in lines if line)
 

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Any
 
 from advisor.actions.editing.rollout_script import build_rollout_script
 from advisor.actions.editing.write_back import ConflictingEditsError, WriteBack
-from advisor.actions.export_history.field_changes import label_value
 from advisor.actions.opened.cluster import FilesChangedError
 from advisor.actions.opened.pending_edits import overlaps
 from advisor.decisions.wording.field_titles import name_setting
+from advisor.decisions.wording.labels import label_value
 from advisor.errors import AdvisorError
 from advisor.formats.editing.concurrent_edits import list_changed_values
 from advisor.formats.exporting.folder_scripts import CHANGE_SCRIPT

@@ -5,10 +5,10 @@ from decimal import Decimal
 from advisor.cost import Category
 from advisor.cost.charges import Charge
 from advisor.cost.parts import split_costs
+from advisor.decisions.wording.changed_settings import iter_changed_settings
 from advisor.recommend.answers.applying import get_question
 from advisor.recommend.options import stars
 from advisor.recommend.options.option_findings import select_caused_findings
-from advisor.recommend.options.option_rows import iter_field_changes
 from advisor.recommend.options.previews import assume_shared_gateway, price_on_same_nodes
 from advisor.recommend.proposals.routing_offer import estimate_routing_saving
 from advisor.recommend.ranking.capabilities import describe_losses_briefly
@@ -445,7 +445,7 @@ def test_a_row_lists_the_other_changes_and_the_scenarios():
     },
 )
 def test_field_changes(before, after, titles):
-    assert [change.title for change in iter_field_changes(before, after)] == titles
+    assert [change.title for change in iter_changed_settings(before, after)] == titles
 
 
 MISSED_GOAL = finding("GOAL-901", "warning", area="goal")

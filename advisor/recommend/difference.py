@@ -1,0 +1,137 @@
+"""The one account of how two designs differ, which ``ask``, the wizard and Compare render."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Final, NamedTuple
+
+from advisor.catalog import Catalog
+from advisor.cost.charges import Category
+from advisor.cost_causes.part_causes import ExplainedPart, explain_parts
+from advisor.decisions import ZONE_COUNT
+from advisor.decisions.lookup.question_names import get_question
+from advisor.decisions.route import POOLS, ROUTE
+from advisor.decisions.wording.changed_settings import (
+    NOT_APPLICABLE,
+    ChangedSetting,
+    iter_changed_settings,
+)
+from advisor.evaluate import Evaluation
+from advisor.model.design import Design
+from advisor.recommend.main_answers import AnswerComparison, compare_main_answers
+from advisor.recommend.ranking.cost_change import (
+    CostChange,
+    compute_cost_change,
+    have_same_workers,
+)
+from advisor.rules import Finding, Severity
+from advisor.scenarios import ScenarioChange, ScenarioId, list_differences
+
+_MAX_PRICE_PARTS: Final = 3
+_SUMMARIZED_FIELDS: Final = {
+    "zone-count": (ZONE_COUNT.path,),
+    POOLS: ("nodes.pools[].desired", "nodes.pools[].instance_types", "nodes.pools[].spot_percent"),
+}
+"""The fields that a main answer sums up without stating them in full."""
+
+
+class ChangedSettings(NamedTuple):
+    """Every field that differs between two designs, each in one entry."""
+
+    answers: tuple[ChangedSetting, ...]
+    """The main answers, in the order of the route."""
+    others: tuple[ChangedSetting, ...]
+    """What those do not state. The vital settings come first."""
+
+
+@dataclass(frozen=True, eq=False)
+class Difference:
+    """How ``after`` differs from ``before``. Each part is computed on first use."""
+
+    before: Evaluation
+    after: Evaluation
+
+    @cached_property
+    def settings(self) -> ChangedSettings:
+        """The main answers and the other settings that differ."""
+        return compare_settings(self.before.design, self.after.design, self.after.scenarios.catalog)
+
+    @cached_property
+    def cost_change(self) -> CostChange:
+        """The change of the monthly total."""
+        return compute_cost_change(self.before, self.after)
+
+    @cached_property
+    def price_parts(self) -> tuple[ExplainedPart, ...]:
+        """The largest causes of ``cost_change``, and the workers if they differ."""
+        is_same = have_same_workers(self.before.design, self.after.design)
+        required = () if is_same else (str(Category.NODES),)
+        return explain_parts(self.before, self.after, _MAX_PRICE_PARTS, required)
+
+    @cached_property
+    def scenario_changes(self) -> tuple[ScenarioChange, ...]:
+        """The failures whose outcome changes, the deciding ones first."""
+        if self.after is self.before:
+            return ()
+        changes = list_differences(self.before.scenarios, self.after.scenarios)
+        return tuple(sort_scenario_changes(changes, self.before, self.after))
+
+    @cached_property
+    def new_findings(self) -> tuple[Finding, ...]:
+        """The findings that only ``after`` has, worst first."""
+        return list_new_findings(self.before, self.after)
+
+    @cached_property
+    def resolved_findings(self) -> tuple[Finding, ...]:
+        """The findings that only ``before`` has, worst first."""
+        return list_new_findings(self.after, self.before)
+
+    @property
+    def new_problems(self) -> tuple[Finding, ...]:
+        """The first of the ``new_findings`` of each rule that is an error or a warning."""
+        first: dict[str, Finding] = {}
+        for finding in self.new_findings:
+            if finding.severity is not Severity.ADVICE:
+                first.setdefault(finding.rule, finding)
+        return tuple(first.values())
+
+
+def sort_scenario_changes(
+    changes: Iterable[ScenarioChange], *evaluations: Evaluation
+) -> list[ScenarioChange]:
+    """Put the goals of ``evaluations`` first, then an AZ outage, and then the worst outcomes."""
+    required = {result.scenario.id for each in evaluations for result in each.scenarios.required}
+    return sorted(
+        changes,
+        key=lambda change: (
+            change.scenario.id not in required,
+            change.scenario.id is not ScenarioId.ZONE,
+            -max(change.before.outcome.rank, change.after.outcome.rank),
+        ),
+    )
+
+
+def list_new_findings(before: Evaluation, after: Evaluation) -> tuple[Finding, ...]:
+    """Return the findings of ``after`` whose rule does not fire in ``before``, worst first."""
+    known = {finding.rule for finding in before.findings.fired}
+    return tuple(finding for finding in after.findings.fired if finding.rule not in known)
+
+
+def compare_settings(before: Design, after: Design, catalog: Catalog) -> ChangedSettings:
+    """Return what differs between two designs. It needs no evaluation."""
+    rows = [row for row in compare_main_answers((before, after), catalog) if row.differs]
+    stated = {path for row in rows for path in row.paths}
+    stated.update(path for row in rows for path in _SUMMARIZED_FIELDS.get(row.question, ()))
+    others = [each for each in iter_changed_settings(before, after) if not each.fields <= stated]
+    others.sort(key=lambda setting: not setting.is_vital)
+    return ChangedSettings(tuple(map(_describe_row, rows)), tuple(others))
+
+
+def _describe_row(row: AnswerComparison) -> ChangedSetting:
+    questions = next(screen.questions for screen in ROUTE if screen.title == row.title)
+    fields = [get_question(question).path for question in questions if question != POOLS]
+    fields += _SUMMARIZED_FIELDS.get(row.question, ())
+    old, new = (text or NOT_APPLICABLE for text in row.texts)
+    return ChangedSetting(fields[0], row.title, old, new, frozenset(fields))
