@@ -64,7 +64,6 @@ from advisor.recommend.stages import STAGED_QUESTIONS
 from advisor.recommend.stages.cidrs import CIDR_FIELDS, VPC_CIDR
 from advisor.recommend.stages.network import DECIDED_BY_SUBNETS
 from advisor.recommend.stages.subnets import LAYOUT
-from advisor.text import join_words
 
 NODE_GROUPS_QUESTION: Final = Decision(
     id="node-groups",
@@ -85,6 +84,9 @@ _ETCD_SIZE_QUESTION: Final = Decision(
     input=Input.CHOICE,
     source="k8s-advisor recommendation",
 )
+
+MISSED: Final = "missed"
+"""Stands for the earlier answer where a need was not met."""
 
 Preview = Callable[[Design, Decision, object], OptionRow]
 
@@ -261,7 +263,7 @@ def _iter_met_needs(
                 f"You require it, and {need.detail}.",
             )
             advice = Recommendation(value, need.title, reason, "", Criterion.REQUIREMENTS)
-            yield Departure(question, None, "missed", advice, None)
+            yield Departure(question, None, MISSED, advice, None)
 
 
 def _iter_changed_answers(
@@ -320,9 +322,7 @@ def _iter_changed_nodes(
         new_label = f"{new_label}, planned again"
         reason = f"Their size limits follow the workload: {', '.join(limits)}."
     if must_keep_spare_nodes(before) and not must_keep_spare_nodes(new.design):
-        new_label += ", without spare nodes for an AZ outage"
-    if derivation.concessions:
-        reason += f" To fit the budget, the design {join_words(derivation.concessions)}."
+        reason += " They include no spare nodes for an AZ outage."
     pools = [pool.model_dump(mode="json") for pool in derivation.design.nodes.pools]
     caution = _describe_address_changes(before, derivation.design)
     if uses_spot(derivation.design):

@@ -29,10 +29,11 @@ from advisor.recommend.ranking.cost_change import (
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, ScenarioId, list_differences
 
+NODE_COUNT: Final = "nodes.pools[].desired"
 _MAX_PRICE_PARTS: Final = 3
 _SUMMARIZED_FIELDS: Final = {
     "zone-count": (ZONE_COUNT.path,),
-    POOLS: ("nodes.pools[].desired", "nodes.pools[].instance_types", "nodes.pools[].spot_percent"),
+    POOLS: (NODE_COUNT, "nodes.pools[].instance_types", "nodes.pools[].spot_percent"),
 }
 """The fields that a main answer sums up without stating them in full."""
 
@@ -124,14 +125,18 @@ def compare_settings(before: Design, after: Design, catalog: Catalog) -> Changed
     rows = [row for row in compare_main_answers((before, after), catalog) if row.differs]
     stated = {path for row in rows for path in row.paths}
     stated.update(path for row in rows for path in _SUMMARIZED_FIELDS.get(row.question, ()))
-    others = [each for each in iter_changed_settings(before, after) if not each.fields <= stated]
-    others.sort(key=lambda setting: not setting.is_vital)
-    return ChangedSettings(tuple(map(_describe_row, rows)), tuple(others))
+    changes = list(iter_changed_settings(before, after))
+    changed_fields = {field for change in changes for field in change.fields}
+    others = [change for change in changes if not change.fields <= stated]
+    others.sort(key=lambda each: (not each.is_vital, NOT_APPLICABLE in (each.before, each.after)))
+    return ChangedSettings(tuple(_describe_row(row, changed_fields) for row in rows), tuple(others))
 
 
-def _describe_row(row: AnswerComparison) -> ChangedSetting:
+def _describe_row(row: AnswerComparison, changed_fields: set[str]) -> ChangedSetting:
     questions = next(screen.questions for screen in ROUTE if screen.title == row.title)
-    fields = [get_question(question).path for question in questions if question != POOLS]
+    asked = [get_question(question).path for question in questions if question != POOLS]
+    # An answer can also change with another field, as the API's access does with the platform.
+    fields = [field for field in asked if field in changed_fields] or asked[:1]
     fields += _SUMMARIZED_FIELDS.get(row.question, ())
     old, new = (text or NOT_APPLICABLE for text in row.texts)
     return ChangedSetting(fields[0], row.title, old, new, frozenset(fields))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 import sys
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -14,7 +15,6 @@ import click
 from advisor.cli.common import CommonOptions, cluster_options, report_gaps
 from advisor.cli.creating.ask_sibling import (
     StartedSibling,
-    print_kept_account,
     print_sibling_notes,
     sibling_option,
     start_sibling,
@@ -41,9 +41,11 @@ from advisor.store.files import format_path
 if TYPE_CHECKING:
     from advisor.actions.designs import SaveTarget
     from advisor.actions.loading.cluster import Cluster
+    from advisor.cli.creating.ask_edit import AppliedAnswers
     from advisor.cli.creating.dialogue import DialogueOutcome
     from advisor.formats.vpc.selection import VpcSelection
     from advisor.model.design import Design
+    from advisor.rules import Finding
     from advisor.session import Session
     from advisor.store.designs import SavedDesignFile
 
@@ -120,7 +122,8 @@ def ask(
     questions. An unknown ID or value exits with 2 and lists the closest questions or the valid
     values. Nothing is applied by a guess.
     """
-    from advisor.cli.creating.dialogue import Dialogue, DialogueOutcome
+    from advisor.cli.creating.ask_edit import apply_answers, print_cautions, print_remaining_advice
+    from advisor.cli.creating.dialogue import DialogueOutcome
     from advisor.inputs import InputKind
 
     pairs = [_split_answer(answer) for answer in answers]
@@ -136,7 +139,7 @@ def ask(
         return _finish_sibling(started, pairs, vpc, region, asks=asks, save_defaults=save_defaults)
     report_gaps(cluster)
     target, initial = _choose_target(cluster, start, name, store, in_place=in_place)
-    is_preset = cluster.input.kind is InputKind.PRESET
+    is_preset, reference = cluster.input.kind is InputKind.PRESET, target.reference
     selection = vpc.read(cluster.context, region)
     region = _choose_region(region, selection, cluster, no_input=no_input)
     adapted = adapt_design(
@@ -148,7 +151,7 @@ def ask(
         at=common.at,
         kept_reference=None
         if is_preset or recommended or any(_find_question_id(key) == "runs" for key, _ in pairs)
-        else target.reference,
+        else reference,
     )
     is_adapted = bool(region or workload or files) and adapted != initial
     defaults = PresetDefaults(cluster.context, pairs) if is_preset and not no_defaults else None
@@ -156,36 +159,51 @@ def ask(
     session = _start_session(
         cluster, adapted, keep_answers, recommended, has_only_prompts=asks and not pairs
     )
-    if selection:
-        pairs = _enter_vpc(session, selection, pairs)
+    pairs = _enter_vpc(session, selection, pairs) if selection else pairs
     # A preset's values are not the user's answers.
-    answered = _apply_answers(session, pairs, recommended, keep_answers and not is_preset)
+    applied = apply_answers(session, pairs, recommended, keep_answers and not is_preset)
     intro, ending = f"Editing design {initial.name}, based on {start}.", DialogueOutcome.DONE
     if asks:
-        ending = Dialogue(session, session.catalog, every=every).run(intro)
-        _fit_new_budget(session, adapted)
-    is_complete = ending is DialogueOutcome.DONE or bool(pairs)
+        ending = _run_dialogue(session, adapted, intro, applied.fields, every=every)
+    is_new = target.saved is None and (ending is DialogueOutcome.DONE or bool(pairs))
     if ending is DialogueOutcome.GIVEN_UP:
         print_status("Nothing was saved.")
-    elif session.is_saved and not is_adapted and (target.saved is not None or not is_complete):
+    elif session.is_saved and not is_adapted and not is_new:
+        print_remaining_advice(applied)
         print_status("No changes to save.")
     else:
-        _save(session, target, store, defaults, is_preset=is_preset)
-        _print_cautions(
-            adapted, session.design, target.reference, answered, recommended, is_preset=is_preset
+        # Adapting a preset is no edit, and has been reported already.
+        _save_edit(
+            session,
+            adapted if is_preset else initial,
+            applied,
+            target,
+            store,
+            defaults,
+            is_preset=is_preset,
         )
+        print_cautions(adapted, session.design, reference, applied, is_preset=is_preset)
     if save_defaults:
         _save_defaults(session.design, store, ending)
     _print_folder_notes(cluster, session, target, store)
-    _print_routing_offer(session, target.reference, answered, recommended=recommended)
+    _print_routing_offer(session, reference, applied.fields, recommended=recommended)
     return _choose_exit_code(ending)
 
 
-def _fit_new_budget(session: Session, opened: Design) -> None:
-    """The dialogue asks for the budget before the pods, which it must select for."""
+def _run_dialogue(
+    session: Session, opened: Design, intro: str, answered: set[str], *, every: bool
+) -> DialogueOutcome:
+    """Ask the questions, and add the fields that the user sets to ``answered``."""
+    from advisor.cli.creating.dialogue import Dialogue
+
+    dialogue = Dialogue(session, session.catalog, every=every)
+    ending = dialogue.run(intro)
+    answered.update(dialogue.answered)
+    # The dialogue asks for the budget before the pods, which it must select for.
     is_new = session.design.goals.monthly_budget_usd != opened.goals.monthly_budget_usd
     if is_new and session.can_fit_budget:
         session.commit(session.prepare_fit(), "Fit the budget")
+    return ending
 
 
 def _finish_sibling(
@@ -216,7 +234,7 @@ def _finish_sibling(
     if ending is DialogueOutcome.GIVEN_UP:
         print_status("Nothing was saved.")
     else:
-        _save(session, SaveTarget(name, None), store, None, is_preset=False)
+        _save(session, SaveTarget(name, None), store, (), is_preset=False)
         print_sibling_notes(start, session.design)
     if save_defaults:
         _save_defaults(session.design, store, ending)
@@ -374,68 +392,6 @@ def _enter_vpc(
     return completed
 
 
-def _apply_answers(
-    session: Session, pairs: list[tuple[str, str]], recommended: bool, keep_answers: bool
-) -> set[str]:
-    """Set the answers, print what follows from them, and return their fields."""
-    from advisor.actions.recommend import fix_answers
-    from advisor.cli.creating.dialogue import (
-        accept_recommendations,
-        print_changed_answers,
-        print_manual_answers,
-    )
-    from advisor.report.wording.recommendations import (
-        describe_leaving_eks,
-        describe_leaving_karpenter,
-        describe_new_estimates,
-        describe_platform_change,
-        describe_taking_stack,
-    )
-    from advisor.text import lower_first_word
-
-    opened = session.design
-    answered = fix_answers(session, pairs, session.catalog)
-    if new_cluster := describe_platform_change(opened, session.design):
-        print_status(f"Warning: {lower_first_word(new_cluster)}")
-    for describe_switch in (
-        describe_leaving_eks,
-        describe_taking_stack,
-        describe_leaving_karpenter,
-    ):
-        if switch := describe_switch(opened, session.design, answered):
-            print_status(switch)
-    print_changed_answers(session, opened, derives=recommended or keep_answers)
-    print_manual_answers(session, opened)
-    if estimates := describe_new_estimates(opened, session.design):
-        print_status(estimates)
-    if recommended:
-        accept_recommendations(session, opened, keep_answers=keep_answers)
-    return answered
-
-
-def _print_cautions(
-    before: Design,
-    after: Design,
-    reference: str,
-    answered: set[str],
-    recommended: bool,
-    *,
-    is_preset: bool,
-) -> None:
-    from advisor.recommend.concessions import describe_changed_concessions
-    from advisor.report.wording import recommendations
-
-    for note in describe_changed_concessions(before, after):
-        print_status(note)
-    if not is_preset:  # a preset gets the defaults of the environment that it ends up with
-        print_kept_account(before, after)
-    if stale := recommendations.describe_stale_requests(before, after, reference):
-        print_status(stale)
-    disruptive = recommendations.describe_changes_for_running_cluster(before, after, answered)
-    if disruptive and recommended and not is_preset:
-        print_status(disruptive)
-
-
 def _reject_copy_in_place(name: str | None, sibling: str | None, *, in_place: bool) -> None:
     if in_place and (name is not None or sibling is not None):
         raise click.UsageError("Cannot combine --in-place with --name or --sibling.")
@@ -455,21 +411,38 @@ def _reject_stdin(
         )
 
 
-def _save(
+def _save_edit(
     session: Session,
+    before: Design,
+    applied: AppliedAnswers,
     target: SaveTarget,
     store: DesignStore,
     defaults: PresetDefaults | None,
     *,
     is_preset: bool,
 ) -> None:
+    from advisor.cli.creating.ask_edit import print_difference
+
+    if defaults:
+        session.amend(defaults.finish(session.design))
+    named = print_difference(session, before, applied, target.reference)
+    _save(session, target, store, named, is_preset=is_preset)
+
+
+def _save(
+    session: Session,
+    target: SaveTarget,
+    store: DesignStore,
+    named: Sequence[Finding],
+    *,
+    is_preset: bool,
+) -> None:
+    """Save, and say what the design still lacks. The ``named`` problems have had their command."""
     from advisor.cli.creating.dialogue import summarize_design_status
     from advisor.model.queries.api_access import describe_allowlist_fault
     from advisor.plan.addresses.table import build_address_table
     from advisor.recommend.answers.estimates import mark_default_estimates
 
-    if defaults:
-        session.amend(defaults.finish(session.design))
     # The folder of an earlier release has no design file yet, and so no digest.
     digest = target.saved.digest if target.saved and target.saved.digest else None
     design = session.design
@@ -487,13 +460,13 @@ def _save(
     if fault := describe_allowlist_fault(session.design):
         print_status(f"Warning: {fault}")
     print_missing_oidc_answers(session.design, target.reference)
-    _print_export_obstacles(session, target.reference)
+    _print_export_obstacles(session, target.reference, named)
     _print_offer(session, target.reference)
     _print_newer_choice(session, target.reference)
     _print_budget_offer(session, target.reference)
 
 
-def _print_export_obstacles(session: Session, reference: str) -> None:
+def _print_export_obstacles(session: Session, reference: str, named: Sequence[Finding]) -> None:
     """Name the errors that will stop the export, while the answers that caused them are at hand."""
     from advisor.rules import Severity
 
@@ -501,19 +474,19 @@ def _print_export_obstacles(session: Session, reference: str) -> None:
     if not (findings.count(Severity.ERROR) or findings.refused):
         return
     from advisor.actions.export.design import export_and_check_design
+    from advisor.report.changes.difference import format_fix_command
 
     target = design.provisioner.tool.value
     try:
         result = export_and_check_design(target, design, session.catalog, session.evaluate)
     except AdvisorError:  # the design may be meant for another target than its tool
         return
-    fixable = {rule.id for rule in session.rules.rules if rule.fix} if session.rules else set()
     for finding in result.refused:
         print_status(
             f"Warning: {finding.rule} will stop the export. {finding.message} {finding.remedy}"
         )
-        if finding.rule in fixable:
-            command = f"k8s-advisor fix {shlex.quote(reference)} --rule {finding.rule}"
+        command = format_fix_command([finding], session.rules, reference)
+        if command and all(each.rule != finding.rule for each in named):
             print_status(f"To fix it, run: {command}")
 
 

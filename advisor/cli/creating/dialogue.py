@@ -18,25 +18,19 @@ from advisor.decisions.lookup.typed_values import format_answer, is_number, pars
 from advisor.decisions.questions import company
 from advisor.errors import AdvisorError
 from advisor.model import paths
-from advisor.model.derived_fields import has_derived_architecture
 from advisor.model.design import Design
 from advisor.model.documents.validation_errors import InvalidDesign
 from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.queries.api_access import describe_allowlist_fault
 from advisor.model.text import printable
-from advisor.recommend import OptionRow, Recommendation, list_requirements
-from advisor.recommend.answers.applying import label_answer
+from advisor.recommend import Difference, OptionRow, Recommendation, list_requirements
 from advisor.recommend.options.setup import is_platform_question
-from advisor.recommend.recommender import list_architecture_questions
+from advisor.report.changes.difference import format_difference
 from advisor.report.layout.screen import Style
 from advisor.report.wording.effects import describe_option
 from advisor.report.wording.findings import summarize_finding_counts
 from advisor.report.wording.recommendations import (
-    describe_departure,
-    describe_dependent_changes,
-    describe_net_change,
     describe_platform_change,
-    describe_price,
 )
 from advisor.report.wording.scenarios import describe_requirement
 from advisor.report.wording.setup import explain_setup
@@ -96,6 +90,8 @@ class Dialogue:
         self._catalog = catalog
         self._every = every
         self._wrong = 0
+        self.answered: set[str] = set()
+        """The fields that the user has typed an answer for."""
 
     def run(self, greeting: str) -> DialogueOutcome:
         """Ask questions until the last one, a quit command, Ctrl+C or the end of input."""
@@ -239,8 +235,13 @@ class Dialogue:
             _print_wrapped(fault, "  ", style=Style.WARNING)
         for note in decisions.describe_region_change(before, self._session.design.placement.region):
             _print_wrapped(note, "  ")
-        if decision.id != "pool-name" and (changes := describe_dependent_changes(row)):
-            _print_wrapped(changes, "  ")
+        self.answered.add(decision.path)
+        if decision.id != "pool-name":
+            screen = detect_screen()
+            screen = screen._replace(width=screen.width - 2)
+            difference = Difference(row.baseline, self._session.evaluation)
+            for text in format_difference(difference, screen, {decision.path}):
+                click.echo(f"  {text}")
         if step := explain_setup(row):
             _print_wrapped(f"{step}.", "  ")
         _print_wrapped(f"Current design: {summarize_design_status(self._session)}", "  ")
@@ -269,34 +270,6 @@ def list_applicable_questions(
                 yield decision, group
 
 
-def print_changed_answers(session: Session, opened: Design, *, derives: bool) -> None:
-    """Print each fixed answer to an architecture question that is a change, with its own price.
-
-    Each is priced on top of the ones before it. For example, more etcd members cost nothing until
-    etcd is external.
-
-    Args:
-        derives: Whether this run derives the rest of the design again, which the price includes.
-    """
-    replay = Session(
-        opened,
-        session.evaluate,
-        catalog=session.catalog,
-        rules=session.rules,
-        keeps_answers=derives and has_derived_architecture(opened),
-    )
-    questions = (decision for decision, _ in list_architecture_questions(session.design))
-    for decision in session.sort_as_fixed(questions):
-        value = decisions.get_answer(decision, session.design)
-        row = replay.preview(decision, value)
-        if row.design is None:  # it needs an answer to another kind of question
-            continue
-        if not row.is_current:
-            old = label_answer(decision, decisions.get_answer(decision, replay.design))
-            _print_wrapped(f"{decision.title}: {old} -> {row.name} ({describe_price(row)}).")
-        replay.answer(decision, value, fix=True)
-
-
 def print_manual_answers(session: Session, opened: Design) -> None:
     """Print each changed answer to a platform question that the export does not fully set up."""
     design = session.design
@@ -309,19 +282,6 @@ def print_manual_answers(session: Session, opened: Design) -> None:
         row = session.preview(decision, value)
         if step := explain_setup(row):
             _print_wrapped(f"{decision.title}: {row.name}. {step}.", hanging="  ")
-
-
-def accept_recommendations(session: Session, opened: Design, *, keep_answers: bool) -> None:
-    """Accept every recommendation without asking, and print the net changes with their reasons."""
-    accepted = session.find_best_design(keep_answers=keep_answers, since=opened)
-    session.replace(accepted.design, "Accept all recommendations")
-    for departure in accepted.applied:
-        text = describe_net_change(departure, opened, accepted.design)
-        _print_wrapped(describe_departure(departure) if keep_answers else text, hanging="  ")
-    for departure in accepted.skipped:
-        _print_wrapped(f"Not applied: {describe_departure(departure)}", hanging="  ")
-    if not (accepted.applied or accepted.skipped):
-        _print_wrapped("Every architecture question has its fixed or recommended answer.")
 
 
 def _describe_row(row: OptionRow) -> str:

@@ -19,6 +19,8 @@ from advisor.text import join_first
 
 NOT_APPLICABLE: Final = "does not apply"
 _MAX_NAMED_ITEMS: Final = 3
+_MAX_NAMED_ENTRIES: Final = 12
+_MAX_ENTRIES_LENGTH: Final = 2_000
 _LIST_ITEM: Final = re.compile(r"([^\[]+)\[([^\]]*)\]")
 _ACCESS_FIELDS: Final = (
     "control_plane.api_scheme",
@@ -47,7 +49,13 @@ _BACKUP_FIELDS: Final = (
     "regions.mode",
     "storage.snapshots",
 )
-_NODE_FIELDS: Final = (NODE_GROUPS, "control_plane.instance_type", "etcd.instance_type")
+_NODE_FIELDS: Final = (
+    NODE_GROUPS,
+    "control_plane.instance_type",
+    "etcd.instance_type",
+    "kubernetes.version",
+    "provisioner.tool",
+)
 
 
 class ChangedSetting(NamedTuple):
@@ -64,7 +72,12 @@ class ChangedSetting(NamedTuple):
     @property
     def is_vital(self) -> bool:
         """Whether it concerns access, backups or nodes, and so must never be only counted."""
-        return self.concerns((*_ACCESS_FIELDS, *_BACKUP_FIELDS, *_NODE_FIELDS))
+        return self.is_safeguard or self.concerns(_NODE_FIELDS)
+
+    @property
+    def is_safeguard(self) -> bool:
+        """Whether it concerns who has access, or what protects the data."""
+        return self.concerns((*_ACCESS_FIELDS, *_BACKUP_FIELDS))
 
     def concerns(self, sections: Collection[str]) -> bool:
         """Return whether one of its fields is among ``sections``, or inside one."""
@@ -103,12 +116,11 @@ def iter_changed_settings(before: Design, after: Design) -> Iterator[ChangedSett
             continue
         if answer := _find_whole_answer(path):
             answers[answer] = None
-        elif values not in (({}, None), (None, {})):  # the keys of that mapping are listed
+        elif values not in (({}, None), (None, {})):  # otherwise, its keys are listed
             yield _describe_field(path, values, before, after)
     for path in answers:
         values = paths.find_plain(before, path), paths.find_plain(after, path)
-        if path not in changes or values != changes[path]:
-            yield _describe_field(path, values, before, after)
+        yield _describe_field(path, values, before, after)
 
 
 def _find_whole_answer(path: str) -> str | None:
@@ -123,12 +135,8 @@ def _find_whole_answer(path: str) -> str | None:
 
 
 def _describe_items(path: str, removed: list[str], added: list[str]) -> ChangedSetting:
-    clauses = [
-        f"{verb} {printable(join_first(names, _MAX_NAMED_ITEMS))}"
-        for verb, names in (("removed", removed), ("added", added))
-        if names
-    ]
-    return ChangedSetting(path, name_setting(path), "", "; ".join(clauses), frozenset({path}))
+    text = printable(_join_entries(removed, added, _MAX_NAMED_ITEMS), _MAX_ENTRIES_LENGTH)
+    return ChangedSetting(path, name_setting(path), "", text, frozenset({path}))
 
 
 def _describe_field(
@@ -139,11 +147,27 @@ def _describe_field(
     title = name_setting(field if has_one_group else path)
     old = _label_side(path, values[0], before, after)
     new = _label_side(path, values[1], after, before)
-    if entries := describe_changed_entries(path, *values):
-        old, new = "", printable(entries)
+    if entries := describe_changed_entries(path, *values) or _describe_entries(path, *values):
+        old, new = "", printable(entries, _MAX_ENTRIES_LENGTH)
     elif old == new:
         old, new = "", "changed"
     return ChangedSetting(path, title, old, new, frozenset({field}))
+
+
+def _describe_entries(path: str, old: object, new: object) -> str:
+    """Name the entries that a list loses and gains, unless it keeps none or is one of records."""
+    if not (isinstance(old, list) and isinstance(new, list) and any(each in new for each in old)):
+        return ""
+    if not all(isinstance(each, str) for each in old):
+        return ""
+    removed = [label_value(path, [each]) for each in old if each not in new]
+    added = [label_value(path, [each]) for each in new if each not in old]
+    return _join_entries(removed, added, _MAX_NAMED_ENTRIES)
+
+
+def _join_entries(removed: list[str], added: list[str], limit: int) -> str:
+    sides = (("removed", removed), ("added", added))
+    return "; ".join(f"{verb} {join_first(names, limit)}" for verb, names in sides if names)
 
 
 def _label_side(path: str, value: object, design: Design, other: Design) -> str:

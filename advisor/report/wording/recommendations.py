@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from decimal import Decimal
 
 from advisor.changes.update_behavior import IRREVERSIBLE_FIELDS
 from advisor.decisions.conditions import STACK_GAPS
 from advisor.decisions.offers import name_tool
 from advisor.decisions.patches.autoscaler_switch import can_export_karpenter
-from advisor.decisions.wording.field_titles import name_field
+from advisor.decisions.wording.field_titles import generalize_path, name_field
 from advisor.evaluate import Evaluation
 from advisor.model import paths
 from advisor.model.derived_fields import (
+    NODE_GROUPS,
     has_addon_allowance,
     has_derived_architecture,
     is_derived,
@@ -30,9 +31,10 @@ from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.answers.given import AUTOSCALER, MANAGED, TOOL
 from advisor.recommend.answers.given_counts import UndersizedGroup
 from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS, replaces_platform
+from advisor.recommend.difference import NODE_COUNT
 from advisor.recommend.ranking.platform_names import get_platform_name
 from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR
-from advisor.text import format_whole_dollars, join_words
+from advisor.text import format_whole_dollars, join_sentences, join_words
 
 
 def describe_departure(departure: Departure) -> str:
@@ -46,22 +48,26 @@ def describe_departure(departure: Departure) -> str:
     ).rstrip()
 
 
-def describe_price(row: OptionRow) -> str:
-    """Return how an option changes the total, with what it needs and the part of the nodes."""
-    price = row.cost_change.describe("/month") or "same cost"
-    if row.option.needs and not (row.option.switches_to or row.with_prerequisite):
-        price += f" once it has {row.option.needs}"
-    return "; ".join(filter(None, (price, row.price_note)))
+def explain_recommendations(applied: Iterable[Departure]) -> dict[str, str]:
+    """Return the reason for each recommendation, by its field."""
+    reasons = {}
+    for departure in applied:
+        path, advice = departure.decision.path, departure.recommendation
+        field = NODE_COUNT if path == NODE_GROUPS else generalize_path(path)
+        reasons[field] = join_sentences(
+            advice.reason_to_change or advice.full_reason, advice.caution
+        )
+    return reasons
 
 
-def describe_net_change(departure: Departure, before: Design, after: Design) -> str:
-    """Describe an applied recommendation, and say if it replaces an earlier answer."""
-    path = departure.decision.path
-    is_answer = has_derived_architecture(before) and any(
-        given.startswith(path) for given in list_given_fields(before) - list_given_fields(after)
-    )
-    note = " This replaces your earlier answer; --keep-answers would hold it." if is_answer else ""
-    return describe_departure(departure) + note
+def mark_replaced_answers(reasons: dict[str, str], before: Design, after: Design) -> dict[str, str]:
+    """Return ``reasons`` with a note on each field that the user had set in an earlier run."""
+    if not has_derived_architecture(before):
+        return reasons
+    released = list_given_fields(before) - list_given_fields(after)
+    fields = {NODE_COUNT if path.startswith(NODE_GROUPS) else path for path in released}
+    note = " This replaces your earlier answer; --keep-answers would hold it."
+    return {field: text + note if field in fields else text for field, text in reasons.items()}
 
 
 def describe_changes_for_running_cluster(
@@ -116,44 +122,38 @@ def _name_control_plane(design: Design) -> str:
     return f"{name_tool(design.provisioner.tool)} with {etcd} etcd"
 
 
-def describe_leaving_eks(before: Design, after: Design, answered: Collection[str]) -> str:
-    """Say that an answer has replaced EKS, and how to stay; empty if it was about just that."""
-    has_left = before.control_plane.managed and not after.control_plane.managed
-    if not has_left or TOOL in answered or MANAGED in answered:
-        return ""
-    if any(path in CONTROL_PLANE_FIELDS for path in answered):
-        return (
-            f"This switches from EKS to a self-managed control plane with "
-            f"{name_tool(after.provisioner.tool)}. To stay on EKS, leave out that answer."
-        )
-    if is_derived(after, MANAGED):
-        return (
-            f"For the budget, this switches from EKS to {name_tool(after.provisioner.tool)}. To "
-            "stay on EKS, add --answer control-plane=true."
-        )
-    return (
-        f"This switches from EKS to {name_tool(after.provisioner.tool)}, because k8s-advisor "
-        f"cannot export that answer for {get_platform_name(before)}. To stay, choose another "
-        "option. With --keep-answers, ask never leaves EKS for it."
-    )
-
-
-def describe_taking_stack(before: Design, after: Design, answered: Collection[str]) -> str:
-    """Say that an answer has led to the self-managed stack, and what that lacks."""
-    if is_self_managed_stack(before) or not is_self_managed_stack(after) or TOOL in answered:
-        return ""
-    return f"That answer needs the self-managed CloudFormation stack. {STACK_GAPS}"
-
-
-def describe_leaving_karpenter(before: Design, after: Design, answered: Collection[str]) -> str:
-    """Say that another answer has replaced Karpenter; empty if none has."""
+def explain_side_effects(
+    before: Design, after: Design, answered: Collection[str]
+) -> dict[str, str]:
+    """Return why the answers have changed the platform or the requests, by the changed field."""
+    reasons = {}
+    tool = name_tool(after.provisioner.tool)
+    has_left_eks = before.control_plane.managed and not after.control_plane.managed
+    if has_left_eks and TOOL not in answered and MANAGED not in answered:
+        reasons[MANAGED] = _explain_leaving_eks(before, after, answered)
+    if is_self_managed_stack(after) and not is_self_managed_stack(before) and TOOL not in answered:
+        reasons[TOOL] = f"That answer needs the self-managed CloudFormation stack. {STACK_GAPS}"
     engines = (before.autoscaling.engine, after.autoscaling.engine)
-    has_left = engines == (NodeAutoscaler.KARPENTER, NodeAutoscaler.CLUSTER_AUTOSCALER)
-    if not has_left or AUTOSCALER in answered or can_export_karpenter(after):
-        return ""
+    has_left_karpenter = engines == (NodeAutoscaler.KARPENTER, NodeAutoscaler.CLUSTER_AUTOSCALER)
+    if has_left_karpenter and AUTOSCALER not in answered and not can_export_karpenter(after):
+        reasons[AUTOSCALER] = f"The export for {tool} has no NodePool without EKS."
+    ends_allowance = has_addon_allowance(before) and not has_addon_allowance(after)
+    if ends_allowance and list_addon_shapes(before) != list_addon_shapes(remove_record(before)):
+        reasons[CPU_REQUESTS if CPU_REQUESTS in answered else MEMORY_REQUESTS] = (
+            "The estimate included the CNI and the ingress controller. Their requests now count "
+            "on top of yours."
+        )
+    return reasons
+
+
+def _explain_leaving_eks(before: Design, after: Design, answered: Collection[str]) -> str:
+    if any(path in CONTROL_PLANE_FIELDS for path in answered):
+        return "EKS has no such setting. To stay on EKS, leave out that answer."
+    if is_derived(after, MANAGED):
+        return "This is for the budget. To stay on EKS, add --answer control-plane=true."
     return (
-        "Cluster Autoscaler and node groups replace Karpenter, because the export for "
-        f"{name_tool(after.provisioner.tool)} has no NodePool without EKS."
+        f"k8s-advisor cannot export that answer for {get_platform_name(before)}. To stay, choose "
+        "another option. With --keep-answers, ask never leaves EKS for it."
     )
 
 
@@ -176,15 +176,9 @@ def describe_stale_requests(before: Design, after: Design, reference: str) -> st
     )
 
 
-def describe_dependent_changes(row: OptionRow) -> str:
-    """Return a sentence that lists the other fields that an option changes, or ""."""
-    changes = [f"{c.title}: {c.before} -> {c.after}" for c in row.dependent_changes]
-    return f"Also changed: {'; '.join(changes)}." if changes else ""
-
-
 def describe_resize_offer(offer: OptionRow) -> str:
     """Return a sentence with the node counts that a changed workload needs."""
-    changes = "; ".join(f"{c.title}: {c.before} -> {c.after}" for c in offer.dependent_changes)
+    changes = "; ".join(change.describe() for change in offer.dependent_changes)
     cost = offer.cost_change.describe("/month") or "same cost"
     return f"The node counts were kept. For the new workload, set {changes} ({cost})."
 
@@ -201,23 +195,6 @@ def describe_undersized_group(group: UndersizedGroup, reference: str) -> str:
         f"goals need {needed}. To resize it, run: k8s-advisor ask {shlex.quote(reference)} "
         f"{answers} --no-input"
     )
-
-
-def describe_new_estimates(before: Design, after: Design) -> str:
-    """Say how the estimated requests have followed the answers; empty if they are the same."""
-    changes = []
-    for path, unit in ((CPU_REQUESTS, "vCPUs"), (MEMORY_REQUESTS, "GiB")):
-        old, new = paths.get(before, path), paths.get(after, path)
-        if old != new and is_derived(after, path):
-            changes.append(f"{old:,g} -> {new:,g} {unit}")
-    sentences = [f"Estimated requests: {', '.join(changes)}."] if changes else []
-    ends_allowance = has_addon_allowance(before) and not has_addon_allowance(after)
-    if ends_allowance and list_addon_shapes(before) != list_addon_shapes(remove_record(before)):
-        sentences.append(
-            "The estimate included the CNI and the ingress controller. Their requests now count "
-            "on top of yours."
-        )
-    return " ".join(sentences)
 
 
 def describe_newer_choice(changes: Sequence[Departure], total: str, reference: str) -> str:

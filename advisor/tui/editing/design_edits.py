@@ -213,13 +213,16 @@ class DesignEdits:
 
     def commit(self, edit: Edit, label: str, question: EditedQuestion | None = None) -> bool:
         """Take an edit of ``design``, show its notes, and return whether the design changed."""
+        from advisor.tui.questions import changed_answers  # not for the first paint
+
         assert edit.before == self.design, "the edit would undo a later one"
         defaults = self.defaults
         changed = self.session.commit(edit, label, question)
         if self.defaults != defaults:
             self.announce_defaults()
-        if edit.notes:
-            self._owner.app.notify("\n".join(edit.notes), timeout=_NOTE_SECONDS, markup=False)
+        safeguards = changed_answers.describe_changed_safeguards(edit)
+        if text := "\n".join(filter(None, (*edit.notes, safeguards))):
+            self._owner.app.notify(text, timeout=_NOTE_SECONDS, markup=False)
         return self._finish_edit(changed=changed)
 
     async def answer(

@@ -1,9 +1,10 @@
-"""Finds the rows of the list of answers that an option or an edit changes."""
+"""Says which answers and settings an option or an edit changes."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Final
 
+from advisor.recommend.answers.applying import Answer
 from advisor.recommend.difference import compare_settings
 from advisor.text import join_first
 from advisor.tui.questions.answer_rows import MORE
@@ -11,6 +12,7 @@ from advisor.tui.questions.answer_rows import MORE
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
     from advisor.model.design import Design
+    from advisor.recommend.edit_result import Edit
 
 _MAX_TITLES: Final = 2
 
@@ -22,3 +24,17 @@ def list_changed_answers(before: Design, after: Design, catalog: Catalog) -> dic
     if others:
         changed[MORE] = join_first([setting.title for setting in others], _MAX_TITLES)
     return changed
+
+
+def describe_changed_safeguards(edit: Edit) -> str:
+    """Name the changes to access and backups that follow from an edit; empty if there are none."""
+    answered: set[str] = set()
+    for answer in edit.answers:
+        answered.update([answer.decision.path] if isinstance(answer, Answer) else answer)
+    answers, others = compare_settings(edit.before, edit.design, edit.context.catalog)
+    changes = [
+        setting.describe("→")
+        for setting in (*answers, *others)
+        if setting.is_safeguard and not setting.concerns(answered)
+    ]
+    return "\n".join(["This also changes:", *changes]) if changes else ""

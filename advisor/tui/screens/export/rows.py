@@ -14,7 +14,6 @@ from advisor.decisions import Decision, get_answer, list_applicable_decisions
 from advisor.decisions.wording.field_titles import name_setting
 from advisor.formats.coverage import Coverage
 from advisor.formats.exporting.folder import list_approximations, list_manual_steps
-from advisor.recommend.recommender import list_architecture_questions
 from advisor.text import format_count, format_whole_dollars, join_words
 from advisor.tui.decision.consequences import gives_up_external_etcd, list_consequences
 from advisor.tui.problems.rule_text import render_rule_text
@@ -77,13 +76,12 @@ def _render_effect(row: OptionRow) -> Content:
 
 
 def _describe_dependent_changes(row: OptionRow) -> str:
-    """Name a few changes, those of the architecture first. Another platform changes dozens."""
-    design = row.design or row.baseline.design
-    architecture = {decision.path for decision, _ in list_architecture_questions(design)}
-    changes = sorted(row.dependent_changes, key=lambda change: change.path not in architecture)
+    """Name a few changes, the main answers first. Another platform changes dozens."""
+    answers, others = row.difference.settings
+    changes = [change for change in (*answers, *others) if row.path not in change.fields]
     if gives_up_external_etcd(row):  # a consequence says so
         changes = [change for change in changes if not change.path.startswith(_EXTERNAL_ETCD)]
-    named = [f"{c.title}: {c.after}" for c in changes if c.title != c.path]
+    named = [f"{c.title}: {c.after}" for c in changes]
     if len(changes) > _MAX_CHANGES_IN_FULL:
         del named[_MAX_CHANGES:]
     if others := len(changes) - len(named):

@@ -11,7 +11,7 @@ from advisor.recommend.answers.estimates import CPU_REQUESTS, ESTIMATES, estimat
 from advisor.recommend.ranking.price_split import describe_eks_extras, describe_split_between
 from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.report.wording.effects import describe_option
-from advisor.report.wording.recommendations import describe_new_estimates
+from advisor.report.wording.recommendations import explain_side_effects
 from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import (
     advise,
@@ -111,9 +111,10 @@ def test_a_plain_answer_counts_the_same_nodes_as_the_wizard():
 def test_setting_the_requests_says_that_the_ingress_now_counts():
     estimated = preview(open_proposal(pods=100), *ENVOY).design
     stated = preview(reopen(estimated), "cpu-requests", 19.9).design
-    assert "now count on top of yours" in describe_new_estimates(estimated, stated)
-    assert describe_new_estimates(estimated, estimated) == ""
-    assert describe_new_estimates(stated, stated) == ""
+    reasons = explain_side_effects(estimated, stated, {CPU_REQUESTS})
+    assert "now count on top of yours" in reasons[CPU_REQUESTS]
+    assert explain_side_effects(estimated, estimated, ()) == {}
+    assert explain_side_effects(stated, stated, ()) == {}
 
 
 @pytest.mark.parametrize("engine", ["cluster-autoscaler", "karpenter", "auto-mode"])

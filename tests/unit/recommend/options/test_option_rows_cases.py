@@ -425,11 +425,11 @@ def test_a_row_lists_the_other_changes_and_the_scenarios():
     "before, after, titles",
     {
         "the record": (eks(), mark(eks()), []),
-        "a new group": (eks(), eks(groups(group("workers"), group("web"))), ['Node group "web"']),
+        "a new group": (eks(), eks(groups(group("workers"), group("web"))), ["Node groups"]),
         "a renamed group": (
             eks(),
             eks(workers(name="web")),
-            ['Node group "workers"', 'Node group "web"'],
+            ["Node groups"],
         ),
         "a count of the only group": (eks(), eks(workers(max=9)), [get_question("pool-max").title]),
         "a count of one of two groups": (
