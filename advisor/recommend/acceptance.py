@@ -322,7 +322,7 @@ def _iter_changed_nodes(
         new_label = f"{new_label}, planned again"
         reason = f"Their size limits follow the workload: {', '.join(limits)}."
     if must_keep_spare_nodes(before) and not must_keep_spare_nodes(new.design):
-        reason += " They include no spare nodes for an AZ outage."
+        new_label += ", without spare nodes for an AZ outage"
     pools = [pool.model_dump(mode="json") for pool in derivation.design.nodes.pools]
     caution = _describe_address_changes(before, derivation.design)
     if uses_spot(derivation.design):

@@ -118,7 +118,7 @@ def test_endless_nonsense_ends(run: Run, home: Path) -> None:
 def test_a_question_explains_itself_and_one_can_go_back(run: Run, home: Path) -> None:
     done = run("ask", "dev", stdin="?\nstaging\nb\nproduction\ns\n")
     assert "Source:" in done.out
-    assert done.out.count("Environment") == 2
+    assert done.out.count(": Environment\n") == 2
     assert DesignStore(home).load("my-dev").design.goals.environment is Environment.PRODUCTION
 
 

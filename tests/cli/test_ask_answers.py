@@ -27,7 +27,7 @@ def test_recommended_asks_nothing_and_keeps_the_fixed_answers(run, home):
         run, home, "dev", "environment=production", "pool-min:workers=4", "cni=calico"
     )
     assert "Question" not in done.out
-    assert "Control plane node count: 1 node -> 3 nodes." in done.out
+    assert "Control plane 1 node -> 3 nodes." in " ".join(done.out.split())
     assert (design.network.cni, design.nodes.pools[0].min) == ("calico", 4)
     assert (design.control_plane.count, design.provisioner.tool) == (3, "kops")
 

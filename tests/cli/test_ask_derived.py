@@ -105,7 +105,7 @@ def test_ten_times_the_pods_give_the_design_that_starts_with_them(ask, options):
 def test_without_recommended_only_the_estimates_follow(ask, run, file, sixty_pods):
     design, text = ask("pods=600", options="--no-input")
     assert (design.workload.memory_requests_gib, design.nodes) == (240, sixty_pods.nodes)
-    assert "Estimated requests: 12 -> 120 vCPUs, 24 -> 240 GiB." in text
+    assert "CPU requests 12 vCPUs -> 120 vCPUs Total memory requests 24 GiB -> 240 GiB" in text
     assert "Node autoscaler: Karpenter" in text
     command = re.search(r"run: k8s-advisor (ask \S+ --recommended --keep-answers)", text)[1]
     assert run(*shlex.split(command)).code == 0
@@ -192,7 +192,8 @@ def test_ask_leaves_eks_for_a_cni_and_says_so(ask, option):
     design, text = ask("cni=cilium-eni", options=option)
     assert design.network.cni == "cilium-eni"
     assert "You chose kops" not in text
-    assert (design.provisioner.tool, "This switches from EKS to kops" in text) == ("kops", True)
+    assert design.provisioner.tool == "kops"
+    assert "Platform Amazon EKS -> Self-managed. k8s-advisor cannot export that answer" in text
 
 
 @pytest.mark.slow
@@ -325,9 +326,9 @@ def test_a_plain_answer_prints_the_price_of_the_design_that_it_saves(ask):
     before, _ = ask("autoscaler=karpenter", options="--no-input")
     after, text = ask("etcd-topology=dedicated", options="--no-input")
     old, new = (get_context().evaluate(design).bill.total for design in (before, after))
-    printed = re.search(r"External \(\+\$(\d+)/month", text)[1]
+    printed = re.search(r"/month \(\+\$(\d+)\)", text)[1]
     assert abs(int(printed) - (new - old)) <= 1
-    assert "Cluster Autoscaler and node groups replace Karpenter" in text
+    assert "Karpenter -> Cluster Autoscaler. The export for CloudFormation has no NodePool" in text
     assert "no errors" in text
 
 
@@ -345,20 +346,18 @@ def test_a_plain_answer_prints_the_price_of_the_design_that_it_saves(ask):
         ("eks-standard", "nat=single zone-count=2"),
     ],
 )
-def test_the_prices_of_several_answers_add_up_to_the_change_of_the_total(
-    run, home, preset, answers
-):
+def test_the_parts_of_the_price_add_up_to_the_change_of_the_total(run, home, preset, answers):
     options = [word for answer in answers.split() for word in ("--answer", answer)]
     text = run("ask", preset, *options, "--name", "edited", "--no-input").out
-    printed = re.findall(r"\(([+-])\$([\d,]+)/month", text)
+    printed = re.findall(r"^  \S.*  ([+-])\$([\d,]+)$", text, re.MULTILINE)
     prices = [int(sign + usd.replace(",", "")) for sign, usd in printed]
     designs = (presets.load(preset), DesignStore(home).load("edited").design)
     old, new = (get_context().evaluate(design).bill.total for design in designs)
     assert old != new
-    assert abs(sum(prices) - (new - old)) <= len(prices)  # each is rounded
+    assert sum(prices) == round(new) - round(old)
 
 
 def test_an_answer_that_changes_nothing_has_no_price(run):
     options = ("--answer", "etcd-topology=stacked", "--answer", "masters=5")
     text = run("ask", "ha-kops", *options, "--name", "edited", "--no-input").out
-    assert re.findall(r"^(.*): .* -> ", text, re.MULTILINE) == ["Control plane node count"]
+    assert re.findall(r"^(.*): .* -> ", text, re.MULTILINE) == ["Control plane", "Cost"]

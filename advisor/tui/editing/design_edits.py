@@ -220,7 +220,7 @@ class DesignEdits:
         changed = self.session.commit(edit, label, question)
         if self.defaults != defaults:
             self.announce_defaults()
-        safeguards = changed_answers.describe_changed_safeguards(edit)
+        safeguards = changed_answers.describe_side_effects(edit)
         if text := "\n".join(filter(None, (*edit.notes, safeguards))):
             self._owner.app.notify(text, timeout=_NOTE_SECONDS, markup=False)
         return self._finish_edit(changed=changed)

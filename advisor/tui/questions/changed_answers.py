@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import TYPE_CHECKING, Final
 
 from advisor.recommend.answers.applying import Answer
@@ -26,12 +27,19 @@ def list_changed_answers(before: Design, after: Design, catalog: Catalog) -> dic
     return changed
 
 
-def describe_changed_safeguards(edit: Edit) -> str:
+def describe_side_effects(edit: Edit) -> str:
     """Name the changes to access and backups that follow from an edit; empty if there are none."""
     answered: set[str] = set()
     for answer in edit.answers:
         answered.update([answer.decision.path] if isinstance(answer, Answer) else answer)
-    answers, others = compare_settings(edit.before, edit.design, edit.context.catalog)
+    return describe_safeguards(edit.before, edit.design, edit.context.catalog, answered)
+
+
+def describe_safeguards(
+    before: Design, after: Design, catalog: Catalog, answered: Collection[str]
+) -> str:
+    """Name the changes to access and backups, apart from those of the ``answered`` fields."""
+    answers, others = compare_settings(before, after, catalog)
     changes = [
         setting.describe("→")
         for setting in (*answers, *others)

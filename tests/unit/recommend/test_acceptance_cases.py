@@ -272,7 +272,7 @@ WORKLOAD, AGAIN = "They run the workload and meet your goals.", "3 x m6i.large, 
             sizes(6, 6, 6),
             ("a", "b"),
             "6 x m6i.large",
-            f"{WORKLOAD} To fit the budget, the design a and b.",
+            WORKLOAD,  # the notes of the edit name the concessions
         ),
     },
 )

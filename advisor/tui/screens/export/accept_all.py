@@ -11,6 +11,7 @@ from advisor.report.wording.departures import describe_departure_cost, title_dep
 from advisor.session import Session
 from advisor.text import shorten_list
 from advisor.tui.questions.answers import describe_rejection
+from advisor.tui.questions.changed_answers import describe_safeguards
 from advisor.tui.screens.dialogs import confirm
 
 if TYPE_CHECKING:
@@ -35,6 +36,8 @@ async def offer_all_recommendations(app: App[Any], work: OpenDesign) -> None:
     if not lines:
         app.notify("No recommendation applies without a new cluster or another tool.")
         return
-    lines = shorten_list(lines, _MAX_LISTED_CHANGES)
-    if await confirm(app, "Accept all recommendations?", "\n".join(lines), "Apply"):
+    listed = {step.decision.path for step in accepted.applied[:_MAX_LISTED_CHANGES]}
+    safeguards = describe_safeguards(work.design, accepted.design, work.session.catalog, listed)
+    text = "\n".join((*shorten_list(lines, _MAX_LISTED_CHANGES), safeguards)).strip()
+    if await confirm(app, "Accept all recommendations?", text, "Apply"):
         work.replace(accepted.design, "Accept all recommendations")
