@@ -17,6 +17,7 @@ from ruamel.yaml import YAML
 from advisor import __version__
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
+from advisor.formats.aws.writing.stacks import template as stack_template
 from advisor.formats.aws.writing.stacks.intrinsics import escape_for_sub, sub
 from advisor.formats.aws.writing.stacks.template import MAX_INLINE_BYTES
 from advisor.formats.exporting.folder import list_files_with_readme
@@ -651,6 +652,16 @@ def test_the_steps_leave_the_template_before_a_bucket_is_needed() -> None:
             assert "--s3-bucket" not in " ".join(found.commands)
             return
     pytest.fail("the steps were never left out")
+
+
+def test_a_template_just_over_the_limit_is_condensed_and_means_the_same(monkeypatch) -> None:
+    whole = exported().text
+    bare = "".join(line for line in whole.splitlines(True) if not line.lstrip().startswith("#"))
+    monkeypatch.setattr(stack_template, "MAX_INLINE_BYTES", len(bare) - 1)
+    found = exported()
+    assert len(found.text.encode()) < len(bare)
+    assert "\nResources:\n  " in found.text
+    assert yaml.safe_load(found.text) == yaml.safe_load(whole)
 
 
 @pytest.mark.long

@@ -27,6 +27,7 @@ from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.exporting.yaml_documents import CompanionFile, render_companion_files
 from advisor.formats.steps.lines import Command
 from advisor.model.sections.infrastructure import NodePool
+from advisor.model.text import format_yaml_scalar
 from advisor.text import pluralize
 
 MAX_INLINE_BYTES: Final = 51_200
@@ -38,6 +39,9 @@ MAX_RESOURCES: Final = 500
 MAX_PARAMETERS: Final = 200
 """Per template (CloudFormation quotas)."""
 
+_MAX_CONDENSED_BYTES: Final = MAX_INLINE_BYTES + 4_000
+"""A pipeline without a bucket must outlast what a release adds. Larger templates stay readable."""
+_PROPERTY_DEPTH: Final = 3
 _FORMAT: Final = "2010-09-09"
 _MAX_DESCRIPTION_LENGTH: Final = 1024
 _IN_SUB: Final = re.compile(r"\$\{([A-Za-z0-9]+)")
@@ -147,9 +151,9 @@ def render_export(
 ) -> Export:
     """Render ``template`` as YAML with its header and explanatory comments.
 
-    The comments, and then the header, are dropped if that makes the template small enough to deploy
-    inline. Otherwise they are kept, and the template must be uploaded to S3. The shortest header
-    has only ``deploy_command``.
+    The comments, then the header and then some line breaks are dropped if that makes the template
+    small enough to deploy inline. Otherwise they are kept, and the template must be uploaded to S3.
+    The shortest header has only ``deploy_command``.
 
     Raises:
         ExportError: the template exceeds the quota for resources, parameters or size.
@@ -182,11 +186,14 @@ def render_export(
 
     body = render_yaml_stream([tree], ())
     fits = below_header(body, inline=True, reasons=True)
-    if _count_bytes(fits) > MAX_INLINE_BYTES >= _count_bytes_without_comments(body):
+    is_near_limit = _count_bytes_without_comments(body) <= _MAX_CONDENSED_BYTES
+    if _count_bytes(fits) > MAX_INLINE_BYTES and is_near_limit:
         bare = render_yaml_stream([strip_comments(tree)], ())
         fits = below_header(bare, inline=True, reasons=False)
         if _count_bytes(fits) > MAX_INLINE_BYTES:
             fits = below_header(bare, inline=True, reasons=False, steps=False)
+        if _count_bytes(fits) > MAX_INLINE_BYTES:
+            fits = below_header(_condense(strip_comments(tree)), inline=True, reasons=False)
     if _count_bytes(fits) <= MAX_INLINE_BYTES:
         return fits
     large = below_header(body, inline=False, reasons=True)
@@ -197,6 +204,19 @@ def render_export(
             hint="Use fewer node groups, or split the design.",
         )
     return large
+
+
+def _condense(tree: Mapping[str, Any], depth: int = 0) -> str:
+    """Render a template with each property of a resource on one line, in JSON's notation."""
+    lines = []
+    for key, value in tree.items():
+        start = f"{'  ' * depth}{format_yaml_scalar(key)}:"
+        if value and isinstance(value, Mapping) and depth < _PROPERTY_DEPTH:
+            lines.append(f"{start}\n{_condense(value, depth + 1)}")
+        else:
+            text = json.dumps(value, ensure_ascii=False)
+            lines.append(f"{start} {text if text.isprintable() else json.dumps(value)}\n")
+    return "".join(lines)
 
 
 def _count_bytes_without_comments(body: str) -> int:
