@@ -65,11 +65,8 @@ def derive_autoscaler_settings(design: Design, target: Target) -> AutoscalerSett
     stated = design.autoscaling.cluster_autoscaler
     is_kops, is_eks = (target.distribution is d for d in (Distribution.KOPS, Distribution.EKS))
     # kops has no field for the labels or for the share of unready nodes.
-    by_label = (
-        not is_kops
-        and target.has_group_labels
-        and all(has_autoscaler_labels(p, design, on_eks=is_eks) for p in list_scaled_pools(design))
-    )
+    # An older cluster may have groups from outside the design, which a label would stop balancing.
+    by_label = not is_kops and target.has_group_labels and stated.groups_without_labels == ()
     percent = stated.max_unready_percent or _choose_unready_percent(design)
     return AutoscalerSettings(
         balances_by_label=by_label,

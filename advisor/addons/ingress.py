@@ -16,6 +16,7 @@ from advisor.model.design import Design
 from advisor.model.queries import ingress_traffic
 from advisor.model.queries.ingress_traffic import ALB_CONTROLLERS, INTERNAL_GATEWAY
 from advisor.model.queries.node_platforms import uses_auto_mode
+from advisor.model.queries.workload_kinds import SAFE_TO_EVICT
 from advisor.model.vocabulary import (
     Cni,
     IngressController,
@@ -190,7 +191,7 @@ class IngressFacts:
         annotations = {"proxy.istio.io/config": json.dumps(config)}
         if self._design.autoscaling.engine == NodeAutoscaler.CLUSTER_AUTOSCALER:
             # Istio creates the pods, with four emptyDir volumes that a release can rename.
-            annotations["cluster-autoscaler.kubernetes.io/safe-to-evict"] = "true"
+            annotations[SAFE_TO_EVICT] = "true"
         return json.dumps(annotations)
 
     @property

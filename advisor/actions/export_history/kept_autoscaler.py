@@ -6,7 +6,12 @@ from dataclasses import replace
 from typing import Final
 
 from advisor.actions.export_history.record import ExportRecord
-from advisor.addons.autoscaler import evicts_local_storage, has_autoscaler_labels, list_scaled_pools
+from advisor.addons.autoscaler import (
+    evicts_local_storage,
+    has_autoscaler_labels,
+    list_scaled_pools,
+    runs_cluster_autoscaler,
+)
 from advisor.catalog import Catalog
 from advisor.formats import writing
 from advisor.formats.exporting.result import Export, copy_dated_notes
@@ -48,20 +53,23 @@ def keep_autoscaler_settings(
 
 def _keep_unlabeled_groups(earlier: Design, design: Design, target: str) -> dict[str, object]:
     """Return the change after which only the groups that ran without labels lack them."""
-    is_set = paths.get(design, UNLABELED_GROUPS) is not None
-    if is_set and not is_derived(design, UNLABELED_GROUPS):
+    stated = paths.get(design, UNLABELED_GROUPS)
+    if stated is not None and not is_derived(design, UNLABELED_GROUPS):
         return {}
-    pools = list_scaled_pools(design)
-    older = {p.name for p in list_scaled_pools(earlier) if not has_autoscaler_labels(p, earlier)}
-    change: dict[str, object] = {UNLABELED_GROUPS: [p.name for p in pools if p.name in older]}
+    # A name stays listed after its group is gone, because an empty list balances by label.
+    older = paths.get(earlier, UNLABELED_GROUPS)
+    if older is None:
+        older = tuple(pool.name for pool in list_scaled_pools(earlier))
+    change: dict[str, object] = {UNLABELED_GROUPS: list(older)}
     adjusted = paths.replace(design, change)
     on_eks = design.control_plane.managed and target in _EKS_TOOLS
-    has_effect = any(
+    changes_labels = any(
         has_autoscaler_labels(pool, adjusted, on_eks=on_eks)
         != has_autoscaler_labels(pool, design, on_eks=on_eks)
-        for pool in pools
+        for pool in list_scaled_pools(design)
     )
-    return change if has_effect else {}
+    changes_balancing = runs_cluster_autoscaler(design) and (stated == ()) != (older == ())
+    return change if changes_labels or changes_balancing else {}
 
 
 def _starts_to_evict(earlier: Design, design: Design, target: str) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
+from advisor.addons.autoscaler import runs_cluster_autoscaler
 from advisor.addons.capacity import is_fargate_only
 from advisor.formats.aws.network_record import (
     RECORD_COMMENT,
@@ -37,7 +38,6 @@ from advisor.formats.eksctl.nodes import (
 from advisor.formats.eksctl.permissions import build_added_policy
 from advisor.formats.exporting.draft import (
     drop_none_values,
-    uses_cluster_autoscaler,
     uses_load_balancer_controller,
 )
 from advisor.model.design import Design
@@ -77,7 +77,7 @@ def list_controllers_needing_iam(design: Design) -> tuple[ControllerServiceAccou
                 "IAM role for the AWS Load Balancer Controller.",
             )
         )
-    if uses_cluster_autoscaler(design) and not uses_auto_mode(design):
+    if runs_cluster_autoscaler(design):
         found.append(
             ControllerServiceAccount(
                 "cluster-autoscaler",

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import Final
 
-from advisor.formats.exporting.draft import uses_cluster_autoscaler
+from advisor.addons.autoscaler import runs_cluster_autoscaler
 from advisor.model.design import Design
-from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.sections.infrastructure import NodePool
 from advisor.plan.layout import pool_zones
 
@@ -21,7 +20,7 @@ SCALE_IN_WARNING: Final = (
 
 def has_live_count(pool: NodePool, design: Design) -> bool:
     """Return whether Cluster Autoscaler decides the size of a node group."""
-    return uses_cluster_autoscaler(design) and not uses_auto_mode(design) and pool.min < pool.max
+    return runs_cluster_autoscaler(design) and pool.min < pool.max
 
 
 def changes_count(before: Design | None, after: Design, pool: NodePool) -> bool:

@@ -60,6 +60,12 @@ def describe_scaling_limits(design: Design, tool: str) -> Iterator[str]:
             "Groups are balanced only while their nodes have the same instance type, and an empty "
             "group only with other empty ones."
         )
+        if target.distribution is Distribution.EKS and target.has_group_labels:
+            yield (
+                f"To balance them by the label `{GROUP_LABEL}`, give it to any groups outside this "
+                "folder, and set `groups_without_labels: []` under "
+                "`autoscaling.cluster_autoscaler` in the design."
+            )
     if on_kops:
         yield (
             f"It does nothing while more than {settings.max_unready_percent}% of the nodes are "

@@ -497,7 +497,7 @@ class ClusterAutoscaler(Section):
     design has no jobs, databases or pods with local storage."""
     groups_without_labels: tuple[Slug, ...] | None = None
     """Node groups that get the labels and tags for Cluster Autoscaler only if that replaces no
-    node. If not set, all node groups."""
+    node. If not set, all node groups. Groups are balanced by label only if the list is empty."""
 
 
 LOCAL_STORAGE_EVICTION: Final = "autoscaling.cluster_autoscaler.local_storage_eviction"

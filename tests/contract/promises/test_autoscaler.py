@@ -257,6 +257,22 @@ def test_older_groups_are_listed_only_if_a_new_one_would_lack_the_labels(target,
     assert paths.get(keep(tool, stored, add_group(stored, "next")), UNLABELED_GROUPS) == unlabeled
 
 
+@pytest.mark.parametrize("target", EKS)
+@pytest.mark.parametrize("route", ["stored", "new proposal", "all groups renamed"])
+def test_an_older_cluster_still_balances_the_groups_from_outside_its_folder(target, route):
+    tool, stored = build_design(target, {})
+    design = {
+        "stored": stored,
+        "new proposal": open_proposal(pods=100, tool=tool).design,
+        "all groups renamed": paths.replace(stored, {f"{WORKERS}.name": "next"}),
+    }[route]
+    first = keep(tool, stored, paths.replace(design, {"name": stored.name}))
+    second = keep(tool, first, paths.replace(design, {"name": stored.name}))
+    flags = read_flags(tool, second)
+    assert "balancing-label" not in flags
+    assert "eks.amazonaws.com/sourceLaunchTemplateId" in flags.values()
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("target", ["kops", "eksctl", "cloudformation"])
 def test_an_import_knows_which_groups_have_the_labels(run, tmp_path, target):

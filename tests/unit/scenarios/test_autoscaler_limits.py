@@ -100,8 +100,9 @@ def test_kops_names_its_limit_and_the_spot_groups_that_it_cannot_balance():
     (limit,) = lose_zone("ha-kops", nodes=4).assumptions
     assert "45% unready nodes on kops" in limit
     assert 'mixed instance types of "workers"' in lose_zone("ha-kops", mixed, 4).assumptions[-1]
-    assert lose_zone("eks-standard", mixed, 4).assumptions == ()
     labeled = mixed | {f"{SETTINGS}.groups_without_labels": []}
+    assert lose_zone("eks-standard", labeled, 4).assumptions == ()
+    assert "mixed" in lose_zone("eks-standard", mixed, 4).assumptions[-1]
     assert "mixed" in lose_zone("ha-kops", labeled, 4).assumptions[-1]
     on_demand = mixed | {"nodes.pools[0].spot_percent": 0}
     assert lose_zone("ha-kops", on_demand, 4).assumptions == (limit,)

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
+from advisor.addons.autoscaler import runs_cluster_autoscaler
 from advisor.formats.aws.writing.access_entries import describe_listed_roles
 from advisor.formats.aws.writing.addons.in_cluster import (
     describe_eks_deployment,
@@ -19,12 +20,11 @@ from advisor.formats.bundle.ami_updates import AmiUpdate, list_eks_updates
 from advisor.formats.bundle.readme import TargetInstructions, build_instructions
 from advisor.formats.exporting import header as export_header
 from advisor.formats.exporting.bundle_model.description import Deployment
-from advisor.formats.exporting.draft import ExportDraft, uses_cluster_autoscaler
+from advisor.formats.exporting.draft import ExportDraft
 from advisor.formats.exporting.file_header import Instructions
 from advisor.formats.exporting.shell import quote_shell_word
 from advisor.formats.steps.lines import Command
 from advisor.formats.terraform.writing.pod_subnets import build_additions_step
-from advisor.model.queries.node_platforms import uses_auto_mode
 
 _VALIDATION_SCOPE: Final = (
     (
@@ -97,7 +97,7 @@ def _list_operating_notes(draft: ExportDraft) -> Iterator[str]:
         "upgrade one node group at a time."
     )
     yield from describe_self_managed_upgrades(design)
-    if uses_cluster_autoscaler(design) and not uses_auto_mode(design):
+    if runs_cluster_autoscaler(design):
         yield (
             "Cluster Autoscaler controls the desired size of each node group, and AWS rejects a "
             "min above that size. Scale the node group up before you raise its min."

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, Final
 
+from advisor.addons.autoscaler import runs_cluster_autoscaler
 from advisor.errors import ExportError
 from advisor.formats.aws.writing.addons.fargate import list_addon_profiles
 from advisor.formats.aws.writing.addons.identities import ControllerIdentity
@@ -56,7 +57,6 @@ from advisor.formats.exporting.draft import (
     count_warm_instances,
     get_max_unavailable,
     split_pool_into_groups,
-    uses_cluster_autoscaler,
 )
 from advisor.formats.terraform.hcl.writer import (
     HclExpression,
@@ -79,7 +79,6 @@ from advisor.formats.terraform.writing.iam import (
 )
 from advisor.formats.terraform.writing.naming import NAME_VARIABLE, REGION_VARIABLE, shorten_name
 from advisor.formats.terraform.writing.vpc import TerraformNetwork
-from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.vocabulary import SubnetRole, TaintEffect
 from advisor.plan.layout import deduplicate
@@ -396,7 +395,7 @@ class TerraformNodeBuilder:
         successor = (
             "A name prefix lets Terraform create a replacement before it deletes this node group."
         )
-        scaled = uses_cluster_autoscaler(design) and not uses_auto_mode(design)
+        scaled = runs_cluster_autoscaler(design)
         body = {
             "for_each": keys,
             "cluster_name": _CLUSTER,
@@ -450,7 +449,7 @@ class TerraformNodeBuilder:
         keys, subnets = self._for_each_and_subnets(of)
         mixed = len(pool.instance_types) > 1 or pool.spot_percent > 0
         launch = _launch_template_reference(of)
-        scaled = uses_cluster_autoscaler(self.design) and not uses_auto_mode(self.design)
+        scaled = runs_cluster_autoscaler(self.design)
         warm = pool.warm_pool and not pool.spot_percent
         warm_instances = [count_warm_instances(pool, group, self.design) for group in of.parts]
         prefix = f"{self._instance_name(pool)}-"
