@@ -59,7 +59,7 @@ def print_difference(
     difference = Difference(session.evaluate(before), session.evaluation)
     lines = format_difference(difference, detect_screen(), applied.fields, applied.reasons)
     if command := format_fix_command(difference.new_problems, session.rules, reference):
-        lines.append(f"  To fix, run: {command}")
+        lines.append(f"  Automatic fix: {command}")
     if lines:
         click.echo("\n".join(lines))
     print_remaining_advice(applied)

@@ -20,7 +20,7 @@ from advisor.rules import Finding, Severity
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioId
 from advisor.text import capitalize_first
 from advisor.tui.rendering.outcomes import OUTCOME_SYMBOLS, describe_outcome
-from advisor.tui.rendering.theme import ERROR, SEVERITY_SYMBOLS, SUCCESS, WARNING
+from advisor.tui.rendering.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS, WARNING
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow
@@ -75,6 +75,14 @@ def list_consequences(
         *(Content.styled(f"✓ Fixes: {finding.title}", SUCCESS) for finding in row.solved_problems),
     ]
     return list({phrase.plain: phrase for phrase in phrases}.values())
+
+
+def list_other_changes(row: OptionRow) -> list[Content]:
+    """List the new problems that ``list_consequences`` leaves out, and the other settings."""
+    named = {finding.rule for finding in row.caused_problems}
+    problems = [finding for finding in row.difference.new_problems if finding.rule not in named]
+    settings = (f"  {change.describe('→')}" for change in row.dependent_changes)
+    return [*map(_render_finding, problems), *(Content.styled(text, MUTED) for text in settings)]
 
 
 def has_grave_consequence(row: OptionRow) -> bool:

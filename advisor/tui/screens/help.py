@@ -12,7 +12,7 @@ from textual.screen import Screen
 
 from advisor.recommend import OptionRow
 from advisor.report.wording.setup import explain_setup
-from advisor.tui.decision.consequences import list_consequences
+from advisor.tui.decision.consequences import list_consequences, list_other_changes
 from advisor.tui.decision.state import Previews
 from advisor.tui.questions.answer_rows import AnswerMark
 from advisor.tui.questions.question import QuestionChoice, QuestionKind, WizardQuestion
@@ -119,9 +119,7 @@ def _render_option_help(choice: QuestionChoice, row: OptionRow | None) -> Conten
     if row is not None:
         lines += list_consequences(row)
         lines.append(Content(explain_setup(row)))
-        lines += (
-            Content.styled(f"  {change.describe('→')}", MUTED) for change in row.dependent_changes
-        )
+        lines += list_other_changes(row)
     return Content("\n").join(line for line in lines if line)
 
 
