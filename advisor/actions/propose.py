@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import chain, count
 from typing import TYPE_CHECKING, Any, BinaryIO
 
 from advisor.actions.company_defaults import CompanyDefaults, find_defaults
@@ -17,13 +18,15 @@ from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.needs.open_needs import OpenNeed
 from advisor.model.sections.infrastructure import Placement
+from advisor.model.vocabulary import Environment
 from advisor.plan.resources import HOURS_PER_WEEK
 from advisor.recommend.context import DerivationContext
 from advisor.recommend.needs import complete_goals
 from advisor.recommend.proposals import proposing
 from advisor.recommend.proposals.proposing import DesignRequirements, Proposals
 from advisor.recommend.proposals.titles import LEAN, RECOMMENDED
-from advisor.store.designs import DesignStore, SavedDesignFile
+from advisor.store.designs import DesignStore, NameTaken, SavedDesignFile
+from advisor.store.files import is_valid_design_name, validate_design_name
 
 if TYPE_CHECKING:
     from advisor.formats.vpc.selection import VpcSelection
@@ -127,18 +130,23 @@ def propose(
     context = context or Context.create()
     workload = load_workload(needs, path_list(manifests), stdin)
     needs["region"] = _choose_region(region, vpc, context)
-    defaults = _find_defaults(needs, context) if use_defaults else CompanyDefaults()
-    needs["compliance"] = needs["compliance"] or defaults.frameworks
-    requirements = replace(
-        convert_needs(needs, workload, context.catalog),
-        existing_vpc=vpc.build_answers() if vpc else {},
-        answers=defaults.answers,
-    )
+
+    def read_needs(**changes: Any) -> tuple[DesignRequirements, CompanyDefaults]:
+        values = needs | changes
+        defaults = _find_defaults(values, context) if use_defaults else CompanyDefaults()
+        values["compliance"] = values["compliance"] or defaults.frameworks
+        converted = convert_needs(values, workload, context.catalog)
+        existing_vpc = vpc.build_answers() if vpc else {}
+        return replace(converted, existing_vpc=existing_vpc, answers=defaults.answers), defaults
+
+    requirements, defaults = read_needs()
     derivation = DerivationContext(context.evaluate, context.catalog, context.rules)
     found = proposing.propose(requirements, derivation, progress=progress or (lambda *_: None))
+    if found.closest and requirements.assumes_production:
+        development, _ = read_needs(environment=Environment.DEVELOPMENT)
+        found = proposing.offer_development(found, development, derivation)
     open_needs = list_open_needs(found, workload, derivation)
-    shown = found.recommended or found.compromises[0].proposal
-    notes = tuple(defaults.list_notes(shown.design))
+    notes = tuple(defaults.list_notes(found.first.design))
     return ProposalResult(workload, requirements, found, open_needs, notes)
 
 
@@ -163,10 +171,29 @@ def _choose_region(requested: str | None, vpc: VpcSelection | None, context: Con
 
 def save_proposals(
     result: ProposalResult, prefix: str, store: DesignStore
-) -> Iterator[SavedDesignFile]:
-    """Save each design under each of its titles, such as ``PREFIX-cheapest``."""
-    for name, design in name_proposals(result, prefix).items():
-        yield store.save(name, paths.replace(design, {"name": name}))
+) -> list[SavedDesignFile]:
+    """Save each design under each of its titles, such as ``PREFIX-cheapest``.
+
+    Raises:
+        AdvisorError: One of the names is invalid or taken. Nothing was saved.
+    """
+    designs, existing = name_proposals(result, prefix), store.names()
+    for name in designs:
+        if not is_valid_design_name(name):
+            validate_design_name(prefix)  # its hint fits --name, unless only the length is at fault
+        if validate_design_name(name) in existing:
+            raise NameTaken(
+                f"A design named {name} already exists, so nothing was saved.",
+                hint=f"Choose another name, such as --name {find_unused_prefix(prefix, store)}.",
+            )
+    return [store.save(name, paths.replace(each, {"name": name})) for name, each in designs.items()]
+
+
+def find_unused_prefix(wanted: str, store: DesignStore) -> str:
+    """Return ``wanted``, with a number if the name of a saved design starts with it."""
+    taken = [f"{name}-" for name in store.names()]
+    prefixes = chain([wanted], (f"{wanted}-{number}" for number in count(2)))
+    return next(each for each in prefixes if not any(t.startswith(f"{each}-") for t in taken))
 
 
 def name_proposals(result: ProposalResult, prefix: str) -> dict[str, Design]:
@@ -175,9 +202,4 @@ def name_proposals(result: ProposalResult, prefix: str) -> dict[str, Design]:
     if result.lean:
         designs[LEAN] = result.lean
     titles = sorted(designs, key=lambda title: title != RECOMMENDED)
-    return {name_saved_proposal(prefix, title): designs[title] for title in titles}
-
-
-def name_saved_proposal(prefix: str, title: str) -> str:
-    """Return the name under which the proposal with ``title`` is saved."""
-    return f"{prefix}-{title.replace(' ', '-')}"
+    return {f"{prefix}-{title.replace(' ', '-')}": designs[title] for title in titles}

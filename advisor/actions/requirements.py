@@ -71,6 +71,8 @@ def convert_needs(
         )
     values |= _resolve_zone_needs(values)
     stated = list_stated_fields(
+        environment=values["environment"],
+        pods=values["pods"],
         vcpus=values["vcpus"],
         memory_gib=values["memory_gib"],
         availability_percent=values["availability_percent"],

@@ -176,6 +176,18 @@ def find_abbreviated_proposal(
     return proposal if proposal and _find_kind(reference, store, options) is None else None
 
 
+def describe_short_name(name: str, store: DesignStore) -> str:
+    """Say whether ``name`` stands for its recommended proposal; empty if it has none."""
+    proposal = store.find_recommended_proposal(name)
+    if proposal is None:
+        return ""
+    kind = _find_kind(name, store, _DEFAULTS)
+    if kind is None:
+        return f"The name {name} stands for {proposal}."
+    other = {InputKind.PRESET: "a preset", InputKind.SAVED: "another saved design"}.get(kind)
+    return f"The name {name} means {other or f'./{name}'}. For the proposal, use {proposal}."
+
+
 def _find_kind(
     reference: str, store: DesignStore | None, options: InputOptions
 ) -> InputKind | None:
@@ -253,6 +265,8 @@ def _check_ambiguity(
         ]
     if kind is InputKind.FILE and reference in presets.names():
         return [f'Using {local}, not the preset "{reference}".']
+    if kind is InputKind.PRESET and store and (other := store.find_recommended_proposal(reference)):
+        return [f'Using the preset "{reference}". For your proposal, use {other}.']
     if kind is InputKind.PRESET and _is_folder(reference, options):
         return [f'Using the preset "{reference}": the folder {local} contains no cluster files.']
     return []

@@ -277,9 +277,5 @@ class AdvisorTools:
         if vpc_files or vpc_id or subnets:
             vpc = api.read_vpc(vpc_files, context, vpc_id=vpc_id, subnets=subnets, root=self._root)
         result = api.propose(context, vpc=vpc, **needs)
-        data = proposals_data(
-            result.requirements, result.proposals, result.estimated_pods, context.today
-        )
-        data["notes"] += vpc.list_notes() if vpc else []
-        data["notes"] += result.notes_on_defaults
+        data = proposals_data(result, context.today, vpc)
         return builders.build_propose_response(result, data, take)

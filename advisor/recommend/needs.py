@@ -158,6 +158,11 @@ class DesignRequirements:
         return is_raised_target(self.availability_percent, self.environment)
 
     @property
+    def assumes_production(self) -> bool:
+        """Whether the cluster is for production only because no environment is set."""
+        return self.environment is Environment.PRODUCTION and "goals.environment" not in self.stated
+
+    @property
     def part_time(self) -> bool:
         """Whether the worker nodes scale to zero for part of the week."""
         return self.hours_per_week < HOURS_PER_WEEK
@@ -211,6 +216,8 @@ def list_default_goals(values: Mapping[str, Any]) -> dict[str, Any]:
 
 def list_stated_fields(
     *,
+    environment: object = None,
+    pods: object = None,
     vcpus: object = None,
     memory_gib: object = None,
     availability_percent: object = None,
@@ -219,6 +226,8 @@ def list_stated_fields(
 ) -> frozenset[str]:
     """Return the fields of the arguments that are set, for ``DesignRequirements.stated``."""
     values = {
+        "goals.environment": environment,
+        "workload.pods": pods,
         CPU_REQUESTS: vcpus,
         MEMORY_REQUESTS: memory_gib,
         "goals.availability_percent": availability_percent,

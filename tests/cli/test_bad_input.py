@@ -247,7 +247,7 @@ def test_without_a_terminal_the_wizard_says_what_works_instead(run: Run, words: 
 def test_export_without_terminal_needs_a_design(run: Run) -> None:
     done = run("--export", "kops")
     assert done.code == ExitCode.USAGE
-    assert "k8s-advisor --export kops DESIGN" in done.err
+    assert "Add the name of a design." in done.err
 
 
 @pytest.mark.slow(except_first=True)

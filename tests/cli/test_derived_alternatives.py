@@ -87,7 +87,7 @@ def test_a_new_spot_node_pool_falls_back_to_on_demand():
 @pytest.mark.slow
 def test_propose_shows_the_price_of_the_spare_nodes(proposed):
     text = " ".join(summarize_proposals(proposed, Screen(), name=None).split())
-    spare = int(re.search(r"\$(\d+) for spare capacity", text)[1])
+    spare = int(re.search(r"Spare nodes for an AZ outage[^$]* \$(\d+) ", text)[1])
     # 2 of the 6 nodes, each $126 for the instance and under $25 for its volume and fees
     assert 2 * 126 < spare < 2 * 151
 
@@ -107,7 +107,7 @@ def test_every_command_has_the_price_of_the_first_screen(run, name, answer):
     totals = {label_suggestion(d, found)[0]: d.evaluation.bill.total for d in found.designs}
     total, ask = totals[name], ("ask", "p-recommended", "--answer", answer)
     table = run("propose", "--pods", "200", "--region", "us-east-1", "--name", "p").out
-    assert re.search(rf"\n\d  {name} +\${total:,.0f} ", table)
+    assert re.search(rf"\n{name} +\${total:,.0f} ", table)
     assert total in {Decimal(point["monthly_usd"]) for point in list_points(run, "p-recommended")}
     assert f"${total:,}/month" in run(*ask, "--name", "alone", "--no-input").err
     assert f"${total:,}/month" in run(*ask, "--name", "other", "--recommended").err

@@ -230,7 +230,8 @@ def test_proposals_lead_with_a_recommendation_and_agree_with_whatif(run, tmp_pat
     options = ("--load", str(file), "--tool", "capa", "--survive", "no-launches", "-o", "shop")
     out = " ".join(run("propose", *options).out.split())
     assert out.startswith("Recommended: EKS with node groups, ")
-    assert "must survive: AZ down, EC2 launch outage." in out
+    assert 'Required: survives "EC2 launch outage".' in out
+    assert "It survives an AZ outage." in out
     details = " ".join(run("propose", "-v", *options[:-2]).out.split())
     assert "EC2 launch outage (required): 1 Unaffected" in details
     assert "Confirmed in 300 random arrival orders." in details

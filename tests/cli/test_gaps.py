@@ -225,7 +225,7 @@ def test_the_discovery_tag_alone_omits_no_nodes(cost):
 
 @pytest.mark.slow
 def test_a_fargate_profile_has_no_maximum_and_no_known_pods(text):
-    assert "At maximum node count" in text("cost", write("nodes.yaml", EKSCTL))
+    assert "Total at maximum node count" in text("cost", write("nodes.yaml", EKSCTL))
     output = text("cost", write("fargate.yaml", EKSCTL + FARGATE))
     assert "maximum node count" not in output
     assert "pods on Fargate" in output

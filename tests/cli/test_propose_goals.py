@@ -129,7 +129,7 @@ def test_no_other_design_of_an_isolated_cluster_has_a_nat_gateway(run):
             ("--network", "isolated"),
             "VPC endpoints and mirrored images instead of internet egress.",
         ),
-        ((), "The design has 3 AZs, private nodes and 3 NAT gateways."),
+        ((), "with 3 AZs, private nodes and 3 NAT gateways."),
     ],
 )
 def test_the_summary_names_the_decisions_that_the_table_does_not_show(run, arguments, phrase):
@@ -171,9 +171,10 @@ def test_pods_get_the_instances_that_they_select(run, tmp_path, selector, reques
 @pytest.mark.long
 def test_the_price_gap_and_the_assumptions_come_from_the_estimates(run):
     arguments = ("propose", "--pods", "60", "--region", "us-east-1", "--survive", "region", "-v")
-    summary, _, details = " ".join(run(*arguments).out.split()).partition("More assumptions:")
+    summary, _, details = " ".join(run(*arguments).out.split()).partition("Also assumed")
     assert "on other Regions. EKS Auto Mode runs 1 node in us-west-2 instead of 3." in summary
-    first, rest = ([*map(float, re.findall(r"\$([\d.]+) for ", t))] for t in (summary, details))
+    row = r"\$([\d.]+) (?:ask --answer|--zone-capacity|--graviton)"
+    first, rest = ([*map(float, re.findall(row, text))] for text in (summary, details))
     assert len(first) == 3
     assert [*first, rest[0]] == sorted([*first, rest[0]], reverse=True)
     assert "The first total omits what your team provides" in details

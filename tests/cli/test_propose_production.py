@@ -1,6 +1,7 @@
 """``propose`` offers a lean production design, and says what the recommended one lacks."""
 
 import json
+import re
 
 import pytest
 
@@ -8,10 +9,10 @@ import pytest
 @pytest.mark.long
 def test_propose_lists_and_saves_it(run):
     seoul = ("propose", "--pods", "20", "--region", "ap-northeast-2")
-    text = " ".join(run(*seoul, "--name", "shop").out.split())
-    assert "Lean production" in text
+    output = " ".join(run(*seoul, "--name", "shop", "-v").out.split())
+    summary, _, text = output.partition("Details =======")
+    assert re.search(r"Lean production \$\d+ shop-lean No AZ failure tolerance", summary)
     assert "Gives up spare nodes for an AZ outage, a third AZ, a NAT gateway" in text
-    assert "6 as shop-lean" in text
     assert "Worse if: AZ down" in text
     assert run("check", "shop-lean").code == 0
     data = json.loads(run(*seoul, "--format", "json").out)

@@ -54,10 +54,12 @@ def test_report_and_mcp_name_the_assumption(run, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("cluster", "ending"), [("", f", but {NO_AUTOSCALER}."), (SCALER, ".")])
+@pytest.mark.parametrize(
+    ("cluster", "ending"), [("", f"but {NO_AUTOSCALER}"), (SCALER, "Scheduling")]
+)
 def test_price_at_maximum_size_names_a_missing_autoscaler(run, cluster, ending):
     output = run("cost", kops(cluster), describe_pods(2))
-    assert re.search(rf"At maximum node count: [^/]+/month{re.escape(ending)}", output)
+    assert re.search(rf"Total at maximum node count \$[\d,]+ {re.escape(ending)}", output)
 
 
 @pytest.mark.long

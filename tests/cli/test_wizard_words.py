@@ -1,11 +1,13 @@
 """What a newcomer types after using the wizard either works, or names the right command."""
 
+import re
 import shlex
 
 import pytest
 
 from advisor import presets
 from advisor.errors import ExitCode
+from advisor.inputs.resolver import describe_short_name
 from advisor.model import paths
 from advisor.store.designs import DesignStore
 
@@ -65,10 +67,12 @@ def test_a_mistake_names_the_right_command_and_saves_nothing(run, home, command,
 
 @pytest.mark.long
 def test_propose_announces_every_name_that_it_saves_and_ask_takes_the_short_one(run, home):
-    done = run("propose", "--pods", "20", "--tool", "kops", "--name", "shop")
-    announced = {word.strip(".,;") for word in done.out.split() if word.startswith("shop-")}
-    assert announced == set(DesignStore(home).names())
-    assert "The name shop now stands for shop-recommended." in done.err
+    done = run("propose", "--pods", "20", "--tool", "kops", "--name", "shop", "-v")
+    summary, _, details = done.out.partition("\nDetails\n")
+    names = DesignStore(home).names()
+    assert set(re.findall(r"(?m)^Saved .*/(.+)\.yaml\.$", details)) == set(names)
+    assert {word.strip(".") for word in summary.split() if word.startswith("shop-")} <= set(names)
+    assert f"Saved {len(names)} designs. The name shop stands for shop-recommended." in summary
     assert run("ask", "shop", "--no-input").code == ExitCode.OK
 
 
@@ -88,11 +92,27 @@ def test_anything_else_with_the_name_wins(run, store, tmp_path, other):
         (tmp_path / "shop").mkdir()
     done = run("designs", "show", "shop")
     assert "shop-recommended" not in done.out + done.err
+    meaning = "another saved design" if other == "saved design" else "./shop"
+    assert describe_short_name("shop", store) == (
+        f"The name shop means {meaning}. For the proposal, use shop-recommended."
+    )
 
 
 def test_a_preset_wins(run, store):
+    assert run("designs", "show", "dev").err == ""
     store.rename("shop-recommended", "dev-recommended")
     assert run("designs", "show", "dev").out == presets.text("dev")
+
+
+@pytest.mark.slow(except_first=True)
+@pytest.mark.parametrize(
+    "command",
+    ["designs show dev", "cost dev", "check dev", "export kops dev", "ask dev --no-input"],
+)
+def test_a_command_says_that_a_preset_hides_the_proposal(run, store, command):
+    store.rename("shop-recommended", "dev-recommended")
+    warning = 'Using the preset "dev". For your proposal, use dev-recommended.'
+    assert run(*command.split()).err.count(warning) == 1
 
 
 @pytest.mark.slow

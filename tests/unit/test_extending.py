@@ -163,7 +163,7 @@ def test_the_need_of_the_recipe_takes_two_files_and_reaches_every_front_end(tree
 
     small = ("propose", "--pods", "5", "--environment", "development")
     assert "--audited" in _run(tree, "propose", "--help")
-    assert "; audit logs" in " ".join(_run(tree, *small, "--audited").split())
+    assert "- Required: audit logs" in " ".join(_run(tree, *small, "--audited").split())
     plain = json.loads(_run(tree, *small, "--format", "json", "--name", "plain"))
     audited = json.loads(_run(tree, *small, "--format", "json", "--audited"))
     assert (plain["wishes"]["audited"], audited["wishes"]["audited"]) == (False, True)

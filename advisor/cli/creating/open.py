@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import sys
 from dataclasses import replace
 from typing import TYPE_CHECKING
@@ -21,7 +22,7 @@ from advisor.cli.options import (
     tool_version_option,
 )
 from advisor.cli.output import print_status
-from advisor.errors import NotFoundError
+from advisor.errors import AdvisorError, NotFoundError
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext, WizardResult
@@ -76,7 +77,7 @@ def open_design(
         cluster = common.load(design, prefers_design=True, export_to=output)
         report_gaps(cluster)
     elif not sys.stdin.isatty():
-        raise click.UsageError(f"Missing DESIGN. Run: k8s-advisor --export {target} DESIGN")
+        raise _create_missing_design_error(target, output, tool_version)
     else:
         destination = None if output == "-" else output
         result = _run_wizard(None, common, target, destination, read_only=read_only)
@@ -89,6 +90,26 @@ def open_design(
             print_status(f"Exporting for {result.target}, which you chose instead of {target}.")
             target, tool_version = result.target, None
     return print_export(cluster, target, output, tool_version, force=force, overwrite=overwrite)
+
+
+def _create_missing_design_error(
+    target: str, output: str | None, tool_version: str | None
+) -> AdvisorError:
+    """Return the error for ``--export`` without the wizard, with commands that do its job."""
+    from advisor.actions.propose import find_unused_prefix
+    from advisor.model.vocabulary import Tool
+    from advisor.store.designs import DesignStore
+
+    name = find_unused_prefix("cluster", DesignStore())
+    tool = f" --tool {target}" if target in list(Tool) else ""  # a plug-in adds other targets
+    export = ["k8s-advisor", "export", target, f"{name}-recommended"]
+    for option, value in (("-o", output), ("--tool-version", tool_version)):
+        export += [option, value] if value else []
+    return AdvisorError(
+        "Cannot export: no design is named, and the wizard needs a terminal.",
+        hint="Add the name of a design. Or propose one for your number of pods, and export it:\n"
+        f"  k8s-advisor propose{tool} --pods 100 --name {name}\n  {shlex.join(export)}",
+    )
 
 
 def _run_wizard(

@@ -87,12 +87,13 @@ def propose(
     \b
       k8s-advisor ask NAME --answer cni=cilium --recommended --keep-answers
     """
+    from advisor.actions.propose import save_proposals
     from advisor.actions.requirements import list_needs_that_manifests_replace
+    from advisor.inputs.resolver import describe_short_name
     from advisor.report.search.progress import make_progress_reporter
     from advisor.report.search.proposals import format_proposal_details, proposals_data
-    from advisor.report.search.workload import describe_applications, workload_data
     from advisor.report.summary.proposals import summarize_proposals
-    from advisor.report.wording.open_needs import open_needs_data
+    from advisor.store.designs import DesignStore
 
     if files and (stated := list_needs_that_manifests_replace(needs)):
         flags = " or ".join(need.flag for need in stated)
@@ -111,34 +112,20 @@ def propose(
         )
     finally:
         show_progress("")
-    outcome = (result.requirements, result.proposals, result.estimated_pods)
-    if output_format == "json":
-        data = proposals_data(*outcome, context.today, workload_data(result.workload))
-        data["notes"] += selection.list_notes() if selection else []
-        data["notes"] += result.notes_on_defaults
-        data["open_needs"] = open_needs_data(result.open_needs)
-        write_json(data)
-    else:
-        screen, remarks = detect_screen(), describe_applications(result.workload)
-        summary = summarize_proposals(result, screen, name=save)
-        details = format_proposal_details(
-            result.requirements, result.proposals, remarks, summary, screen
-        )
-        print_report(append_details(summary, details if verbose else (), screen))
-    if save is not None:
-        _save(result, save)
+    store, saved = DesignStore(), []
+    try:  # before anything is printed, because a closed pipe ends the command
+        saved = save_proposals(result, save, store) if save is not None else []
+    finally:  # the result is shown even if its name is taken
+        note = describe_short_name(save, store) if save and saved else ""
+        if output_format == "json":
+            write_json(proposals_data(result, context.today, selection))
+            for line in filter(None, (*(f"Saved {each.path}." for each in saved), note)):
+                print_status(line)
+        else:
+            screen, name = detect_screen(), save if saved or not result.recommended else None
+            summary = summarize_proposals(result, screen, name=name, note_on_name=note)
+            details = format_proposal_details(result, saved, summary, screen)
+            print_report(append_details(summary, details if verbose else (), screen))
+    for each in saved:
+        report_displaced_design(each)
     return ExitCode.OK if result.proposals.fitting else ExitCode.FINDINGS
-
-
-def _save(result: api.ProposalResult, prefix: str) -> None:
-    from advisor.actions.propose import save_proposals
-    from advisor.inputs.resolver import find_abbreviated_proposal
-    from advisor.store.designs import DesignStore
-
-    store = DesignStore()
-    # All are saved before the first is named, because a closed pipe ends the command.
-    for saved in list(save_proposals(result, prefix, store)):
-        print_status(f"Saved {saved.path}.")
-        report_displaced_design(saved)
-    if result.recommended and (proposal := find_abbreviated_proposal(prefix, store)):
-        print_status(f"The name {prefix} now stands for {proposal}.")

@@ -72,6 +72,7 @@ class Wish(StrEnum):
     TOOL = "the tool"
     NETWORK = "the network access"
     SIZE = "the size"
+    PRODUCTION = "the production environment"
 
 
 _PRICED_FIRST: Final = (Wish.COMMITMENT, Wish.X86, Wish.ZONE, Wish.THIRD_ZONE, Wish.LEAN, Wish.EKS)

@@ -57,7 +57,8 @@ from advisor.recommend.ranking.price_gap import explain_price_gap
 from advisor.recommend.stages.control_plane import needs_redundant_control_plane
 from advisor.recommend.stages.subnets import summarize_addresses
 from advisor.rules import Severity
-from advisor.text import format_whole_dollars, join_words, lower_first_word
+from advisor.sizing.unschedulable import UnschedulableWorkloadError
+from advisor.text import format_whole_dollars, join_sentences, join_words, lower_first_word
 
 __all__ = [
     "Compromise",
@@ -83,6 +84,7 @@ _NEVER_STATED: Final = (
     Wish.THIRD_ZONE,
     Wish.EKS,
     Wish.INTERRUPTIONS,
+    Wish.PRODUCTION,
 )
 _NOTABLY_CHEAPER: Final = Decimal("0.99")
 _SELF_MANAGED_MAY_PAY_FROM_VCPUS: Final = 40
@@ -136,13 +138,22 @@ class Proposals:
     list_best_by_platform: Callable[[], tuple[Proposal, ...]] = field(
         default=tuple, repr=False, compare=False
     )
-    trade_off: str = ""
+    reasons: tuple[str, ...] = ()
+    """The ``reason`` of the recommended design, topic by topic."""
+    trade_offs: tuple[str, ...] = ()
     """What the recommended design gives up for the budget, or why it is not the cheapest."""
     lean: Proposal | None = None
     """For a small production workload: a design that gives up goals which were only assumed."""
     list_pod_size_totals: Callable[[], tuple[PodSizeTotal, ...]] = field(
         default=tuple, repr=False, compare=False
     )
+    development_usd: Decimal | None = None
+    """The lowest price of a development cluster, if one was tried and misses the budget too."""
+
+    @property
+    def trade_off(self) -> str:
+        """The ``trade_offs`` as one paragraph."""
+        return join_sentences(*self.trade_offs)
 
     @property
     def confirmed(self) -> Proposals:
@@ -173,6 +184,11 @@ class Proposals:
     def closest(self) -> Proposal | None:
         """If only the budget is missed: the cheapest design that meets all other requirements."""
         return next((c.proposal for c in self.compromises if c.wishes == (Wish.BUDGET,)), None)
+
+    @property
+    def first(self) -> Proposal:
+        """The recommended design or, if none fits, the one that comes closest."""
+        return self.recommended or self.compromises[0].proposal
 
     @property
     def affordable_pods(self) -> int | None:
@@ -240,16 +256,36 @@ def propose(
         list_platforms=partial(_list_cheapest_by_platform, alternatives),
         list_pod_size_totals=partial(price_pod_sizes, alternatives, catalog),
         graviton_saving_usd=_compute_graviton_saving(alternatives) if has_graviton_saving else None,
-        trade_off=f"{proposals.trade_off} {_offer_savings_plan(best, context)}".strip(),
+        trade_offs=(*proposals.trade_offs, *filter(None, [_offer_savings_plan(best, context)])),
         lean=_propose_lean(alternatives, catalog) if fitting else None,
     )
+
+
+def offer_development(
+    found: Proposals, development: DesignRequirements, context: DerivationContext
+) -> Proposals:
+    """Add the design for ``development`` if it fits the missed budget, or else its price."""
+    catalog = context.catalog
+    try:
+        best = Alternatives(convert_to_given(development, catalog), context).recommended
+    except UnschedulableWorkloadError:
+        return found
+    if _explain_rejection(best) or best.total >= found.first.evaluation.bill.total:
+        return found
+    if best.exceeds_budget:
+        return replace(found, development_usd=best.total)
+    explanation = "It lacks the redundancy and the protections of a production cluster."
+    offer = Offer(Wish.PRODUCTION, "As a development cluster", explanation, best)
+    return replace(found, compromises=(*found.compromises, _build_compromise(offer, catalog)))
 
 
 def _propose_alone(wishes: DesignRequirements, best: Derivation, catalog: Catalog) -> Proposals:
     winner = _measure(best)
     if not winner.meets_goals:
         return _assemble_proposals(wishes, best, (), (_build_closest(winner, catalog),), catalog)
-    proposal = replace(_build_proposal(winner, catalog), reason=_explain_design(best))
+    proposal = replace(
+        _build_proposal(winner, catalog), reason=join_sentences(*_list_reasons(best))
+    )
     return _assemble_proposals(wishes, best, (proposal,), (), catalog)
 
 
@@ -277,7 +313,8 @@ def _assemble_proposals(
         addresses=min(rooms, default=None),
         notes=tuple(filter(None, notes)),
         max_pod=_find_max_pod(fitting, catalog),
-        trade_off=_describe_trade_off(best, fitting),
+        reasons=_list_reasons(best) if fitting else (),
+        trade_offs=_list_trade_offs(best, fitting),
     )
 
 
@@ -318,7 +355,7 @@ def _select_proposals(alternatives: Alternatives, catalog: Catalog) -> tuple[Pro
     for candidate, titles in assign_titles([winner, *fitting], winner, runner_up).items():
         is_full = candidate is winner
         proposal = _build_proposal(candidate, catalog, titles, is_full=is_full)
-        reason = _explain_design(best) if candidate is winner else ""
+        reason = join_sentences(*_list_reasons(best)) if candidate is winner else ""
         proposals.append(replace(proposal, reason=reason))
     return tuple(proposals)
 
@@ -351,23 +388,23 @@ def _find_runner_up(winner: Candidate, others: Sequence[Candidate]) -> Candidate
     return min(others, key=rank, default=None)
 
 
-def _explain_design(derivation: Derivation) -> str:
+def _list_reasons(derivation: Derivation) -> tuple[str, ...]:
     """Return what the budget gave up, the need that rules out EKS, and what decided the nodes."""
     design, choices = derivation.design, derivation.choices
-    reasons = [_describe_concessions(derivation)]
+    reasons = _explain_concessions(derivation)
     if design.goals.needs_control_plane_access:
         reasons.append(choices["control-plane"].full_reason)
     ideal = derivation.without_budget.design
     if design.autoscaling.engine is ideal.autoscaling.engine or not derivation.concessions:
-        reasons.append(choices["autoscaler"].full_reason)
+        reasons += (choices["autoscaler"].reason, choices["autoscaler"].detail)
     else:
         reasons.append(explain_eviction_settings(design))
-    return " ".join(filter(None, reasons))
+    return tuple(filter(None, reasons))
 
 
-def _describe_concessions(best: Derivation) -> str:
+def _explain_concessions(best: Derivation) -> list[str]:
     if not best.concessions:
-        return ""
+        return []
     aim = "To get closer to the budget" if best.exceeds_budget else "To fit the budget"
     sentences = [f"{aim}, this design {join_words(best.concessions)}."]
     if NO_SPARE_NODES in best.design.origin.conceded:
@@ -377,7 +414,7 @@ def _describe_concessions(best: Derivation) -> str:
     for rule, finding in best.candidate.problems.items():
         if rule not in known:
             sentences.append(f'It then has the warning {rule}, "{finding.title}".')
-    return " ".join(sentences)
+    return sentences
 
 
 def _offer_savings_plan(best: Derivation, context: DerivationContext) -> str:
@@ -400,7 +437,7 @@ def _offer_savings_plan(best: Derivation, context: DerivationContext) -> str:
     )
 
 
-def _describe_trade_off(best: Derivation, fitting: Sequence[Proposal]) -> str:
+def _list_trade_offs(best: Derivation, fitting: Sequence[Proposal]) -> tuple[str, ...]:
     """Say what the design trades, and what an interruption costs if any design uses Spot."""
     has_spot = uses_spot(best.design) or any(uses_spot(each.design) for each in fitting)
     cost = describe_spot_interruption(best.design) if has_spot else ""
@@ -408,7 +445,8 @@ def _describe_trade_off(best: Derivation, fitting: Sequence[Proposal]) -> str:
         cost = f"The budget takes no Spot nodes. {cost}"
     selection = describe_spot_selection(best.design.workload)
     gap = explain_price_gap(best.evaluation, (each.evaluation for each in fitting))
-    return " ".join(filter(None, (gap, _describe_savings(best, fitting), selection, cost)))
+    lead = [] if fitting else _explain_concessions(best)  # otherwise the reasons have them
+    return tuple(filter(None, (gap, *lead, _describe_savings(best, fitting), selection, cost)))
 
 
 def _describe_savings(best: Derivation, fitting: Sequence[Proposal]) -> str:
@@ -416,10 +454,7 @@ def _describe_savings(best: Derivation, fitting: Sequence[Proposal]) -> str:
     if best.concessions:
         ideal = format_whole_dollars(best.without_budget.bill.total)
         platform = label_platform(best.without_budget.design)
-        lead = "" if fitting else _describe_concessions(best)  # otherwise the reason has them
-        return (
-            f"{lead} Without a budget, the recommendation is {platform} for {ideal}/month.".strip()
-        )
+        return f"Without a budget, the recommendation is {platform} for {ideal}/month."
     if uses_spot(best.design):
         if best.design.goals.environment == "production":
             return ""  # its pods select Spot

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from decimal import ROUND_HALF_UP, Decimal
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from advisor.catalog import Catalog
 from advisor.cost.charges import Category
@@ -134,19 +134,32 @@ def describe_peak_cost(bill: Bill, outlook: CostOutlook, usd: FormatUsd = format
     return " ".join(sentences)
 
 
-def describe_maximum(bill: Bill, outlook: CostOutlook, usd: FormatUsd = format_usd) -> str:
-    """Give the cost with every node group at its limit; empty if that is unknown or the same."""
-    scaling = outlook.fleet
+class Maximum(NamedTuple):
+    """The monthly cost with every node group at its limit."""
+
+    limit: str
+    usd: Decimal
+    is_lower_bound: bool
+
+
+def find_maximum(bill: Bill, outlook: CostOutlook) -> Maximum | None:
+    """Return the cost with every node group at its limit; None if that is unknown or the same."""
+    scaling, omitted = outlook.fleet, {gap.kind for gap in bill.omitted}
     if bill.unpriced or not scaling.has_maximum or scaling.at_maximum <= bill.total:
+        return None
+    lacks_nodes = GapKind.NODES in omitted
+    if lacks_nodes and not scaling.has_node_pools:
+        return None
+    limit = "the NodePool limits and maximum node count" if lacks_nodes else "maximum node count"
+    return Maximum(limit, scaling.at_maximum, bool(omitted - {GapKind.NODES}))
+
+
+def describe_maximum(bill: Bill, outlook: CostOutlook, usd: FormatUsd = format_usd) -> str:
+    """Return ``find_maximum`` as a sentence; empty if there is none."""
+    if (most := find_maximum(bill, outlook)) is None:
         return ""
-    omitted = [gap.kind for gap in bill.omitted]
-    label = "At maximum node count"
-    if GapKind.NODES in omitted:
-        if not scaling.has_node_pools:
-            return ""
-        label = "At the NodePool limits and maximum node count"
-    bound = "at least " if set(omitted) - {GapKind.NODES} else ""
-    return f"{label}: {bound}{usd(scaling.at_maximum)}/month{_qualify_maximum(outlook)}."
+    bound = "at least " if most.is_lower_bound else ""
+    return f"At {most.limit}: {bound}{usd(most.usd)}/month{_qualify_maximum(outlook)}."
 
 
 def _qualify_maximum(outlook: CostOutlook) -> str:

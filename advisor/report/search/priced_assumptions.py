@@ -16,7 +16,9 @@ from advisor.recommend.proposals.proposing import Proposal, Proposals
 from advisor.sizing.spare_cost import estimate_spare_cost
 from advisor.text import format_dollars, join_words
 
-SUMMARIZED_ASSUMPTIONS: Final = 3
+_MAX_MAJOR: Final = 3
+_MIN_MAJOR_USD: Final = 5
+ASSUMPTION_HEADER: Final = ("Assumed", "Per month", "Change with")
 
 
 class PricedAssumption(NamedTuple):
@@ -26,8 +28,10 @@ class PricedAssumption(NamedTuple):
     subject: str
     option: str
 
-    def __str__(self) -> str:
-        return f"{format_dollars(self.usd)} for {self.subject} ({self.option})"
+    @property
+    def row(self) -> tuple[str, str, str]:
+        """The cells below ``ASSUMPTION_HEADER``."""
+        return self.subject, format_dollars(self.usd), self.option
 
 
 class _AssumedCharge(NamedTuple):
@@ -48,29 +52,28 @@ _CHARGES: Final = (
         "GuardDuty, which you enable manually",
         lambda line: line.charge is Charge.RUNTIME_MONITORING,
     ),
-    _AssumedCharge("nat", "egress through NAT", lambda line: line.category is Category.NAT),
+    _AssumedCharge("nat", "Egress through NAT", lambda line: line.category is Category.NAT),
     _AssumedCharge("endpoints", "VPC endpoints", lambda line: line.category is Category.ENDPOINTS),
-    _AssumedCharge("metrics", "managed metrics", lambda line: line.charge in METRIC_CHARGES),
+    _AssumedCharge("metrics", "Managed metrics", lambda line: line.charge in METRIC_CHARGES),
     _AssumedCharge(
-        "east-west-traffic", "cross-AZ traffic", lambda line: line.charge is Charge.CROSS_ZONE_DATA
+        "east-west-traffic", "Cross-AZ traffic", lambda line: line.charge is Charge.CROSS_ZONE_DATA
     ),
     _AssumedCharge(
         "egress-traffic",
-        "traffic to the internet",
+        "Traffic to the internet",
         lambda line: line.charge is Charge.INTERNET_DATA,
     ),
 )
 
 
-def rank_assumptions(found: Proposals) -> list[PricedAssumption]:
-    """Return the assumptions of the first proposal that have a price, the most expensive first."""
-    shown = found.recommended or found.closest
-    if shown is None:
-        return []
-    priced = [*_price_spare_nodes(shown), *price_assumed_charges(shown.evaluation)]
+def split_assumptions(found: Proposals) -> tuple[list[PricedAssumption], list[PricedAssumption]]:
+    """Return the first proposal's most expensive assumptions and its others, by falling price."""
+    priced = [*_price_spare_nodes(found.first), *price_assumed_charges(found.first.evaluation)]
     if saving := found.graviton_saving_usd:
-        priced.append(PricedAssumption(saving, "amd64 instead of Graviton", "--graviton"))
-    return sorted(priced, reverse=True)
+        priced.append(PricedAssumption(saving, "Nodes with amd64, not Graviton", "--graviton"))
+    priced.sort(reverse=True)
+    count = sum(each.usd >= _MIN_MAJOR_USD for each in priced[:_MAX_MAJOR])
+    return priced[:count], priced[count:]
 
 
 def price_assumed_charges(evaluation: Evaluation) -> Iterator[PricedAssumption]:
@@ -80,7 +83,7 @@ def price_assumed_charges(evaluation: Evaluation) -> Iterator[PricedAssumption]:
     copies = f" and their copies in {regions}" if regions else ""
     logs = _AssumedCharge(
         "log-volume" if design.goals.needs_monitoring else "control-plane-logs",
-        "logs",
+        "Logs",
         lambda line: line.category is Category.OBSERVABILITY and line.charge not in METRIC_CHARGES,
     )
     for question, subject, includes in (*_CHARGES, logs):
@@ -94,7 +97,7 @@ def price_assumed_charges(evaluation: Evaluation) -> Iterator[PricedAssumption]:
 def _price_spare_nodes(proposal: Proposal) -> Iterator[PricedAssumption]:
     evaluation = proposal.evaluation
     if usd := estimate_spare_cost(evaluation, evaluation.scenarios.catalog):
-        subject = "spare capacity in an AZ outage"
+        subject = "Spare nodes for an AZ outage"
         if not (proposal.has_fixed_nodes or proposal.design.workload.shapes):
-            subject += ", which needs pods that spread across the AZs"
+            subject += ", which need pods that spread across the AZs"
         yield PricedAssumption(usd, subject, "--zone-capacity")

@@ -12,6 +12,7 @@ from advisor.decisions.patches.geographies import describe_backup_location
 from advisor.decisions.wording.eviction_wording import describe_spot_interruption
 from advisor.formats.workloads import WorkloadTotals
 from advisor.model.derived_fields import has_addon_allowance
+from advisor.model.design import Design
 from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.queries.zone_goals import CAPACITY_FIELD
 from advisor.model.text import printable
@@ -29,6 +30,7 @@ from advisor.plan.nodes.zone_capacity import LEVEL_DESCRIPTIONS, get_zone_loss_c
 from advisor.plan.placement.simulation import Method, list_size_checks
 from advisor.plan.pods.estimate_allowance import can_absorb_ingress
 from advisor.recommend.layouts import uses_spot
+from advisor.recommend.needs import PodRequests
 from advisor.recommend.proposals.proposing import DesignRequirements, Proposal, Proposals
 from advisor.recommend.proposals.shortlist import list_omitted_platforms
 from advisor.recommend.ranking.platform_names import label_platform
@@ -40,6 +42,8 @@ from advisor.text import format_count, format_remainder, format_whole_dollars, j
 BACKUP_OPTION: Final = "ask --answer backup-regions"
 REPAIR_OPTION: Final = "ask --answer karpenter-node-repair"
 EVICTION_OPTION: Final = "--runs"
+RISK_OPTIONS: Final = (EVICTION_OPTION, BACKUP_OPTION, REPAIR_OPTION)
+"""The options whose assumptions can rule a design out, whatever they cost."""
 _MAX_NAMES: Final = 3
 
 
@@ -53,9 +57,8 @@ class Assumption(NamedTuple):
 def list_assumptions(wishes: DesignRequirements, found: Proposals) -> list[Assumption]:
     """List the environment, peak, running hours, pod size, Spot use and CPU architecture."""
     nat = ", with one NAT gateway" if _has_one_nat_gateway(found) else ""
-    shown = found.recommended or found.closest  # its budget may have lowered the level
-    capacity = get_zone_loss_capacity(shown.design) if shown else wishes.effective_zone_capacity
-    level = f"After an AZ outage, {LEVEL_DESCRIPTIONS[capacity]}"
+    design = found.first.design  # its budget may have lowered the level
+    level = f"After an AZ outage, {LEVEL_DESCRIPTIONS[get_zone_loss_capacity(design)]}"
     hours = f"Pods run {wishes.hours_per_week} hours per week; nodes then scale to zero"
     rows = [
         (f"{wishes.environment.value.capitalize()} cluster{nat}", "--environment"),
@@ -67,32 +70,34 @@ def list_assumptions(wishes: DesignRequirements, found: Proposals) -> list[Assum
         (_describe_spot(wishes, found), "--no-spot" if wishes.spot else "--spot"),
         (_describe_availability_filter(wishes), "--availability"),
         (_describe_architecture(wishes, found), "--graviton"),
-        (_describe_backups(found), BACKUP_OPTION),
-        (_describe_node_repair(found), REPAIR_OPTION),
-        (_describe_eviction(found), EVICTION_OPTION),
+        (describe_backup_location(design), BACKUP_OPTION),
+        (_describe_node_repair(design), REPAIR_OPTION),
+        (_describe_eviction(design), EVICTION_OPTION),
     ]
     return [Assumption(text, option) for text, option in rows if text]
 
 
 def describe_pod_size_totals(found: Proposals, workload: WorkloadTotals) -> str:
     """Give the totals for other pod sizes, as in ``$977 at 100m and 128Mi``; empty if none."""
-    totals = []
-    for pod, usd in found.pod_size_totals:
-        requests = [f"{pod.millicores}m"] if workload.without_cpu else []
-        if workload.without_memory:
-            requests.append(
-                f"{pod.memory_mib}Mi" if pod.memory_gib < 1 else f"{pod.memory_gib:g}Gi"
-            )
-        totals.append(f"{format_whole_dollars(usd)} at {' and '.join(requests)}")
-    shown = found.recommended or found.closest
-    has_concessions = totals and shown and shown.design.origin.conceded
+    totals = [
+        f"{format_whole_dollars(usd)} at {format_guessed_requests(pod, workload)}"
+        for pod, usd in found.pod_size_totals
+    ]
+    has_concessions = totals and found.first.design.origin.conceded
     return ", or ".join(totals) + (", with the same concessions" if has_concessions else "")
+
+
+def format_guessed_requests(pod: PodRequests, workload: WorkloadTotals) -> str:
+    """Format those requests of ``pod`` that the workload does not set, as ``100m and 128Mi``."""
+    requests = [f"{pod.millicores}m"] if workload.without_cpu else []
+    if workload.without_memory:
+        requests.append(f"{pod.memory_mib}Mi" if pod.memory_gib < 1 else f"{pod.memory_gib:g}Gi")
+    return " and ".join(requests)
 
 
 def includes_ingress(found: Proposals) -> bool:
     """Return whether the estimated requests include those of an ingress controller."""
-    shown = found.recommended or found.closest
-    return bool(shown and has_addon_allowance(shown.design) and can_absorb_ingress(shown.design))
+    return has_addon_allowance(found.first.design) and can_absorb_ingress(found.first.design)
 
 
 def describe_omitted_platforms(found: Proposals) -> str:
@@ -124,25 +129,15 @@ def _describe_zone_goal(wishes: DesignRequirements) -> tuple[str, str]:
     return "", ""
 
 
-def _describe_backups(found: Proposals) -> str:
-    shown = found.recommended or found.closest
-    return describe_backup_location(shown.design) if shown else ""
-
-
-def _describe_node_repair(found: Proposals) -> str:
-    shown = found.recommended or found.closest
-    if shown is None or not shown.design.control_plane.managed:
-        return ""
-    if not uses_karpenter(shown.design) or has_karpenter_node_repair(shown.design):
+def _describe_node_repair(design: Design) -> str:
+    is_eks_karpenter = design.control_plane.managed and uses_karpenter(design)
+    if not is_eks_karpenter or has_karpenter_node_repair(design):
         return ""
     return "Unhealthy nodes are not replaced: Karpenter's node repair is alpha and skips draining"
 
 
-def _describe_eviction(found: Proposals) -> str:
-    shown = found.recommended or found.closest
-    if shown is None:
-        return ""
-    if not evicts_local_storage(shown.design, on_kops=shown.design.provisioner.tool == Tool.KOPS):
+def _describe_eviction(design: Design) -> str:
+    if not evicts_local_storage(design, on_kops=design.provisioner.tool == Tool.KOPS):
         return ""
     return "Pods can lose their emptyDir and hostPath data when the cluster scales in"
 

@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from pydantic_core import to_jsonable_python
 
+from advisor.actions.propose import ProposalResult
 from advisor.addons.cluster import lacks_internet_egress
 from advisor.cost.excluded_charges import describe_team_charge
 from advisor.decisions.needs.declarations import NEEDS
+from advisor.formats.workloads import WorkloadTotals
 from advisor.model.design import Design
 from advisor.model.documents.document import write_design
 from advisor.model.sections.infrastructure import NodePool
 from advisor.model.text import printable
-from advisor.model.vocabulary import IpFamily, PoolKind, Purchase, ScenarioId
+from advisor.model.vocabulary import IpFamily, PoolKind, Purchase
 from advisor.plan.nodes.node_groups import follows_pods, place_desired_nodes
 from advisor.plan.placement.simulation import Verdict
 from advisor.plan.provisioning import nat_zones
@@ -40,17 +42,23 @@ from advisor.report.search.figures import (
     figures_data,
     format_figures,
 )
-from advisor.report.search.priced_assumptions import SUMMARIZED_ASSUMPTIONS, rank_assumptions
+from advisor.report.search.priced_assumptions import ASSUMPTION_HEADER, split_assumptions
 from advisor.report.search.proposal_notes import (
+    RISK_OPTIONS,
+    describe_pod_size_totals,
     includes_ingress,
     list_assumptions,
     list_scheduling_notes,
 )
 from advisor.report.search.scenario_matrix import build_scenario_matrix
+from advisor.report.search.workload import describe_applications, workload_data
+from advisor.report.summary.trade_offs import describe_scenario_differences
 from advisor.report.wording import downtime
 from advisor.report.wording.controls import regulated_cost_data
-from advisor.report.wording.designs import describe_backends, name_design
-from advisor.report.wording.lean import LEAN_NAME, list_lean_losses
+from advisor.report.wording.designs import describe_network_savings, name_design
+from advisor.report.wording.lean import LEAN_NAME, describe_lean_losses, list_lean_losses
+from advisor.report.wording.open_needs import describe_open_needs, open_needs_data
+from advisor.report.wording.routing_offer import describe_routing_offer
 from advisor.report.wording.scenarios import describe_result, scenario_data
 from advisor.report.wording.totals import (
     append_exclusions,
@@ -61,14 +69,19 @@ from advisor.report.wording.totals import (
 )
 from advisor.rules import Severity
 from advisor.scenarios import load_scenarios
+from advisor.store.designs import SavedDesignFile
 from advisor.text import (
     capitalize_first,
     format_count,
     format_usd,
     format_whole_dollars,
+    join_sentences,
     join_words,
     pluralize,
 )
+
+if TYPE_CHECKING:
+    from advisor.formats.vpc.selection import VpcSelection
 
 SEARCH_SPACE: Final = (
     "The architecture follows from the requirements, and the nodes are sized afterwards. Node "
@@ -101,72 +114,69 @@ def label_goal(title: str) -> str:
 
 
 def format_proposal_details(
-    wishes: DesignRequirements,
-    found: Proposals,
-    remarks: Sequence[str],
-    summary: str,
-    screen: Screen,
+    result: ProposalResult, saved: Sequence[SavedDesignFile], summary: str, screen: Screen
 ) -> Iterator[list[str]]:
-    """Yield the scenarios, node groups, assumptions and warnings that ``summary`` leaves out.
-
-    ``remarks`` are notes on the workload.
-    """
-    profile = f'Traffic, log volume and Services come from the "{found.profile}" workload profile.'
-    yield screen.wrap_each(omit_repeats((*remarks, profile), summary))
-    if titled := _list_all_proposals(found):
-        yield _format_all_proposals(titled, screen) if found.fitting else []
-        yield _format_scenarios(titled, screen)
+    """Yield the scenarios, node groups, assumptions and warnings that ``summary`` leaves out."""
+    wishes, found = result.requirements, result.proposals
+    totals = describe_pod_size_totals(found, result.workload)
+    remarks = (
+        *describe_open_needs(result.open_needs),
+        *describe_applications(result.workload),
+        _describe_stated_requests(result.workload),
+        totals and f"For other pod sizes, the total is {totals}.",
+        "The estimated requests include the ingress controller." if includes_ingress(found) else "",
+        f'Traffic, log volume and Services come from the "{found.profile}" workload profile.',
+    )
+    yield screen.wrap_each(omit_repeats(remarks, summary))
+    titled = _list_all_proposals(found)
+    yield _format_all_proposals(titled, found, screen)
+    yield format_list("Compared with 1:", _iter_differences(titled, found), screen)
+    yield _format_scenarios(titled, screen)
     yield from _format_node_groups(found, screen)
     yield _format_platform_costs(found, screen)
-    assumptions = list(map(str, rank_assumptions(found)[SUMMARIZED_ASSUMPTIONS:]))
-    assumptions += (f"{each.text} ({each.option})" for each in list_assumptions(wishes, found))
-    shown = found.recommended or found.closest
-    if shown and (team_charge := describe_team_charge(shown.design)):
+    if rows := [each.row for each in split_assumptions(found)[1]]:
+        yield screen.format_table(("Also assumed", *ASSUMPTION_HEADER[1:]), rows, right=(1,))
+    assumptions = [
+        f"{each.text} ({each.option})"
+        for each in list_assumptions(wishes, found)
+        if each.option not in RISK_OPTIONS
+    ]
+    if team_charge := describe_team_charge(found.first.design):
         assumptions.append(f"The first total omits {team_charge}")
-    yield format_list("More assumptions:", omit_repeats(assumptions, summary), screen)
+    yield format_list("More assumptions:", assumptions, screen)
+    reference = saved[0].name if saved else "DESIGN"
+    yield screen.wrap(describe_routing_offer(found.first.evaluation, reference))
     notes = (*list_scheduling_notes(wishes, found), *describe_proposal_prices(wishes, found))
     yield from map(screen.wrap, omit_repeats(notes, summary))
     if found.fitting:
         yield screen.wrap_each(list_proposal_warnings(found), Style.WARNING)
         yield screen.wrap(_describe_ip_headroom(found))
-    if titled:
-        yield _format_downtime_table(titled, screen) + screen.wrap(TABLE_LEGEND, Style.DIM)
+    yield _format_downtime_table(titled, screen) + screen.wrap(TABLE_LEGEND, Style.DIM)
     yield screen.wrap(SEARCH_SPACE, Style.DIM)
+    yield [f"Saved {each.path}." for each in saved]
 
 
 def describe_outcome(wishes: DesignRequirements, found: Proposals) -> list[str]:
-    """Return a headline with the recommended or the closest design, and what explains it."""
-    if recommended := found.recommended:
-        bill = recommended.evaluation.bill
-        price = append_exclusions(format_monthly_total(bill, format_whole_dollars), bill)
-        return [
-            f"Recommended: {describe_proposal_nodes(recommended)}, for {price}.",
-            " ".join(filter(None, (recommended.reason, found.trade_off))),
-            f"The design has {describe_architecture(recommended.design)}.",
-            *filter(None, [describe_backends(recommended.design)]),
-        ]
+    """Return a headline with the recommended or the closest design, and any conflict of goals."""
+    bill = found.first.evaluation.bill
+    price = append_exclusions(format_monthly_total(bill, format_whole_dollars), bill)
+    if found.recommended:
+        return [f"Recommended: {describe_proposal_nodes(found.recommended)}, for {price}."]
     if found.closest is None or wishes.budget_usd is None:
         return [f"No design meets all requirements. {explain_why_no_design_fits(found)}"]
-    bill = found.closest.evaluation.bill
     budget = f"budget of {format_whole_dollars(wishes.budget_usd)}/month"
     lead = f"No design fits the {budget}."
     if found.affordable_pods:
         lead = f"The {budget} is enough for {format_count(found.affordable_pods, 'pod')}."
-    headline = (
-        f"{lead} As specified, the cheapest design is "
-        f"{format_whole_dollars(bill.total - wishes.budget_usd)} over it, at "
-        f"{append_exclusions(format_monthly_total(bill, format_whole_dollars), bill)}."
-    )
-    offers = "Each design after the first fits the budget:" if found.compromises[1:] else ""
-    if found.contradiction:
-        offers = explain_why_no_design_fits(found)
-    return [headline, *filter(None, (found.trade_off, offers))]
+    excess = format_whole_dollars(bill.total - wishes.budget_usd)
+    headline = f"{lead} As specified, the cheapest design is {excess} over it, at {price}."
+    return [headline, explain_why_no_design_fits(found)] if found.contradiction else [headline]
 
 
 def list_shortlisted_proposals(found: Proposals) -> list[tuple[str, Proposal]]:
     """Return the shortlist or, if no design fits, the compromises, each with its name."""
     if found.recommended is None:
-        return [(_title_compromise(other, found), other.proposal) for other in found.compromises]
+        return [(title_compromise(other, found), other.proposal) for other in found.compromises]
     first = found.recommended.design
     return [
         (LEAN_NAME if p is found.lean else name_design(p.evaluation, first), p)
@@ -181,20 +191,39 @@ def _list_all_proposals(found: Proposals) -> list[tuple[str, Proposal]]:
     return named + [(name_design(p.evaluation, named[0][1].design), p) for p in others]
 
 
-def _format_all_proposals(named: Sequence[tuple[str, Proposal]], screen: Screen) -> list[str]:
+def _format_all_proposals(
+    named: Sequence[tuple[str, Proposal]], found: Proposals, screen: Screen
+) -> list[str]:
     rows = [
         (
             str(number),
             describe_proposal_nodes(proposal),
             format_total(proposal.evaluation.bill, format_whole_dollars),
-            ", ".join(map(label_goal, proposal.titles)),
+            ", ".join(map(label_goal, proposal.titles)) if found.fitting else title,
         )
-        for number, (_, proposal) in enumerate(named, 1)
+        for number, (title, proposal) in enumerate(named, 1)
     ]
     return screen.format_table(("N", "Platform and nodes", "Per month", "Category"), rows, (0, 2))
 
 
-def _title_compromise(compromise: Compromise, found: Proposals) -> str:
+def _iter_differences(named: Sequence[tuple[str, Proposal]], found: Proposals) -> Iterator[str]:
+    """Yield what each design after the first gives up, and the failures in which it differs."""
+    first = found.first
+    offers = {id(each.proposal): each.offer.explanation for each in found.compromises if each.offer}
+    for number, (_, other) in enumerate(named[1:], 2):
+        text = join_sentences(
+            offers.get(id(other), ""),
+            describe_lean_losses(other.design, first.design)
+            if other is found.lean
+            else describe_network_savings(other.design, first.design),
+            *describe_scenario_differences(first.evaluation, other.evaluation),
+        )
+        if text:
+            yield f"{number}: {text}"
+
+
+def title_compromise(compromise: Compromise, found: Proposals) -> str:
+    """Name a compromise for what it gives up."""
     if compromise.proposal is found.closest:
         return "As specified"
     if compromise.offer:
@@ -219,25 +248,17 @@ def describe_architecture(design: Design) -> str:
     return join_words([part for part in parts if part])
 
 
-def describe_request_estimates(found: Proposals, guessed: Mapping[str, int]) -> str:
-    """Name the requests assumed for the ``guessed`` numbers of pods; empty if there are none."""
-    each = dict(zip(guessed, found.per_pod, strict=True))
-    units = {"vcpus": "vCPUs", "memory": "GiB"}
-    assumed = " and ".join(
-        f"{each[what]:g} {units[what]} per pod ({format_count(number, 'pod')})"
-        for what, number in guessed.items()
-        if number
-    )
-    if not assumed:
+def _describe_stated_requests(load: WorkloadTotals) -> str:
+    if not (load.read and (load.without_cpu or load.without_memory)):
         return ""
-    ingress = " The total includes the ingress controller." if includes_ingress(found) else ""
-    return f"Resource requests are not set, so this estimate assumes {assumed}.{ingress}"
+    vcpus, memory_gib = float(load.vcpus), round(float(load.memory_gib), 2)
+    return f"The manifests request {vcpus:,g} {pluralize('vCPU', vcpus)} and {memory_gib:,g} GiB."
 
 
 def describe_proposal_prices(wishes: DesignRequirements, found: Proposals) -> list[str]:
     """Qualify the total of each proposal, and say so if no commitment is assumed."""
     named = {capitalize_first(label_goal(each.titles[0])): each for each in found.fitting}
-    named |= {_title_compromise(other, found): other.proposal for other in found.compromises}
+    named |= {title_compromise(other, found): other.proposal for other in found.compromises}
     notes = describe_totals(named, [each.evaluation.bill for each in named.values()])
     if named and wishes.node_fee_usd:
         notes.append(
@@ -248,27 +269,25 @@ def describe_proposal_prices(wishes: DesignRequirements, found: Proposals) -> li
     return notes
 
 
-def describe_requirements(wishes: DesignRequirements) -> str:
-    """List the workload, Region, budget and required scenarios in one phrase."""
-    budget = ""
-    if wishes.budget_usd:
-        budget = f", budget {format_whole_dollars(wishes.budget_usd)}/month"
-    required = set(wishes.required_scenarios)
-    if wishes.survive_zone:
-        required.add(ScenarioId.ZONE)
-    titles = [each.short_title for each in load_scenarios().values() if each.id in required]
-    scenarios = f"; must survive: {', '.join(titles)}" if titles else ""
-    values = wishes.needs
-    for need in NEEDS:
-        if need.summary and values[need.name] != need.default:
-            scenarios += f"; {need.summary(values[need.name])}"
+def describe_workload(wishes: DesignRequirements) -> str:
+    """Return the pods, their requests, the volumes and the Region in one phrase."""
     volumes = f", {wishes.volumes_gib:,} GiB of volumes" if wishes.volumes_gib else ""
     return (
-        f"{wishes.pods:,} {pluralize('pod', wishes.pods)} requesting "
-        f"{wishes.vcpus:,g} {pluralize('vCPU', wishes.vcpus)} "
-        f"and {round(float(wishes.memory_gib), 2):,g} GiB{volumes} in {wishes.region}{budget}"
-        f"{scenarios}"
+        f"{wishes.pods:,} {pluralize('pod', wishes.pods)} ({wishes.vcpus:,g} "
+        f"{pluralize('vCPU', wishes.vcpus)}, {round(float(wishes.memory_gib), 2):,g} GiB{volumes}) "
+        f"in {wishes.region}"
     )
+
+
+def describe_requirements(wishes: DesignRequirements) -> str:
+    """List the budget, the needs and the further scenarios to survive; empty if none is set."""
+    values, required = wishes.needs, wishes.required_scenarios
+    parts = [
+        f"at most {format_whole_dollars(wishes.budget_usd)}/month" if wishes.budget_usd else "",
+        *(n.summary(values[n.name]) for n in NEEDS if n.summary and values[n.name] != n.default),
+        *(f'survives "{s.short_title}"' for s in load_scenarios().values() if s.id in required),
+    ]
+    return f"Required: {', '.join(filter(None, parts))}." if any(parts) else ""
 
 
 def explain_why_no_design_fits(found: Proposals) -> str:
@@ -276,7 +295,7 @@ def explain_why_no_design_fits(found: Proposals) -> str:
     if found.contradiction:
         return (
             f"{capitalize_first(label_requirements(found.contradiction))} conflict. Relax one of "
-            f"them:"
+            f"them."
         )
     closest = found.compromises[0]
     cause = f": {closest.cause}" if closest.cause else ""
@@ -404,29 +423,25 @@ def _format_platform_costs(found: Proposals, screen: Screen) -> list[str]:
     return title + screen.format_table((), rows, right=(0,), indent="  ")
 
 
-def proposals_data(
-    wishes: DesignRequirements,
-    found: Proposals,
-    guessed: Mapping[str, int],
-    today: date,
-    load: Mapping[str, Any] | None = None,
-) -> dict[str, Any]:
-    """Return the proposals for JSON, each with its design file. ``load`` is included as is."""
+def proposals_data(result: ProposalResult, today: date, vpc: VpcSelection | None) -> dict[str, Any]:
+    """Return the proposals for JSON, each with its design file."""
+    wishes, found = result.requirements, result.proposals
+    notes = (*list_scheduling_notes(wishes, found), *(vpc.list_notes() if vpc else ()))
     return {
         "as_of": today.isoformat(),
         "wishes": {
             **to_jsonable_python(wishes.needs),
             "largest_pod": wishes.largest_pod and wishes.largest_pod._asdict(),
             "volumes_gib": wishes.volumes_gib,
-            "pods_guessed": dict(guessed),
+            "pods_guessed": result.estimated_pods,
         },
         "assumptions": [each._asdict() for each in list_assumptions(wishes, found)],
-        "load": dict(load or {}),
+        "load": workload_data(result.workload),
         "addresses_times": found.addresses and round(found.addresses, 2),
         "profile": found.profile,
         "exact": found.exact,
         "search_space": SEARCH_SPACE,
-        "notes": [*found.notes, *list_scheduling_notes(wishes, found)],
+        "notes": [*found.notes, *notes, *result.notes_on_defaults],
         "proposals": [_serialize_proposal(each) for each in found.fitting],
         "lean": _serialize_lean(found),
         "platforms": [
@@ -439,6 +454,7 @@ def proposals_data(
         ],
         "contradiction": list(found.contradiction),
         "compromises": [_serialize_compromise(each) for each in found.compromises],
+        "open_needs": open_needs_data(result.open_needs),
     }
 
 

@@ -12,8 +12,10 @@ from advisor.catalog.freshness import format_share, is_stale
 from advisor.cost import Bill, Line
 from advisor.cost.outlook import CostOutlook
 from advisor.cost.views import CostGrouping, Period, group_cost_lines
+from advisor.decisions.patches.geographies import describe_backup_location
 from advisor.model.gaps import GapKind
 from advisor.model.text import printable
+from advisor.plan.traffic.replication import backup_regions
 from advisor.report.cost.estimate import (
     CostViewOptions,
     describe_price_basis,
@@ -27,11 +29,12 @@ from advisor.report.cost.outlook import (
     describe_maximum,
     describe_peak_cost,
     describe_undersizing,
+    find_maximum,
     list_outlook_details,
 )
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
 from advisor.report.summary.cluster_heading import format_scheduling, title_cluster
-from advisor.report.summary.total_caveats import describe_manual_charges
+from advisor.report.summary.total_caveats import sum_manual_charges
 from advisor.report.wording.findings import describe_platform
 from advisor.report.wording.gaps import summarize_design_gaps
 from advisor.report.wording.totals import append_exclusions, describe_assumed_usage, describe_total
@@ -44,9 +47,6 @@ _NOTABLE_STALE_SHARE: Final = Decimal("0.05")
 def summarize_cost(result: CostResult, per: Period, screen: Screen) -> str:
     """Render the total, each category with its largest item, and what qualifies the total."""
     bill, design, outlook = result.bill, result.evaluation.design, result.forecast()
-    maximum = describe_maximum(bill, outlook, format_dollars)
-    # Without the nodes of its NodePools, the total is only the bottom of a range.
-    lacks_nodes = any(gap.kind is GapKind.NODES for gap in bill.omitted)
     others = ", ".join(outlook.other_clusters)
     clusters = pluralize("cluster", len(outlook.other_clusters))
     total = f"{title_cluster(result.cluster)}: {format_cost([bill], per)}/{per}"
@@ -54,32 +54,31 @@ def summarize_cost(result: CostResult, per: Period, screen: Screen) -> str:
         *screen.wrap(append_exclusions(total, bill), Style.BOLD),
         # The gaps follow the table.
         *screen.wrap_each(describe_total(bill._replace(excluded=()), names_gaps=False)),
-        *screen.wrap(maximum if lacks_nodes else ""),
+        *screen.wrap(describe_maximum(bill, outlook, format_dollars) if _lacks_nodes(bill) else ""),
         *screen.wrap(f"Includes the {clusters} in {others}." if others else ""),
         *screen.wrap(describe_platform(design), Style.DIM),
     ]
     gaps = summarize_design_gaps(design, screen.width)
     warnings = (*gaps.major, *_list_warnings(result, outlook))
-    manual = describe_manual_charges(result.evaluation)
-    variation = (
-        f"The monthly total {manual}." if manual else "",
-        describe_spare_cost(estimate_spare_cost(result.evaluation, result.cluster.context.catalog)),
-        describe_peak_cost(bill, outlook, format_dollars),
-        "" if lacks_nodes else maximum,
-        describe_assumed_usage(result.usage, format_dollars, result.idle_usage_usd),
-    )
+    abroad = describe_backup_location(design) if backup_regions(design) else ""
     return join_blocks(
         verdict,
         _format_categories(bill, per, screen),
+        _format_variation(result, outlook, per, screen),
         format_scheduling(replace(result.cluster, design=design), screen),
         screen.format_notes(Cell(text, Style.WARNING) for text in warnings),
-        screen.format_notes([gaps.minor, " ".join(variation), _describe_basis(result, outlook)]),
+        screen.format_notes(
+            [gaps.minor, abroad and f"{abroad}.", _describe_basis(result, outlook)]
+        ),
     )
 
 
 def format_line_items(result: CostResult, per: Period, screen: Screen) -> list[str]:
     """Format what ``-v`` adds to a summary."""
-    remarks = list_outlook_details(result.evaluation, result.forecast())
+    outlook = result.forecast()
+    peak = describe_peak_cost(result.bill, outlook, format_dollars)
+    usage = describe_assumed_usage(result.usage, format_dollars, result.idle_usage_usd)
+    remarks = [*filter(None, (peak, usage)), *list_outlook_details(result.evaluation, outlook)]
     view = CostViewOptions(per=per)
     items = format_cost_details(result.evaluation, view, remarks, screen)
     return [*format_exact_total(result.bill, view, screen), "", *items]
@@ -92,15 +91,7 @@ def list_total_notes(result: CostResult) -> list[str]:
         *describe_total(result.bill, names_gaps=False),
         *_list_warnings(result, outlook),
         describe_maximum(result.bill, outlook, format_dollars),
-        describe_assumed_usage(result.usage, format_dollars, result.idle_usage_usd),
     ]
-
-
-def describe_spare_cost(spare: Decimal | None) -> str:
-    """Say how much of the total pays for spare nodes, if any does."""
-    if spare is None:
-        return ""
-    return f"Spare nodes for an AZ outage account for {format_dollars(spare)}/month."
 
 
 def format_cost(bills: Sequence[Bill], per: Period, *, is_partial: bool = False) -> str:
@@ -145,6 +136,40 @@ def _format_categories(bill: Bill, per: Period, screen: Screen) -> list[str]:
     return screen.format_table(("Category", "Largest item", f"Per {per}", "Share"), rows, (2, 3))
 
 
+def _format_variation(
+    result: CostResult, outlook: CostOutlook, per: Period, screen: Screen
+) -> list[str]:
+    """Format the parts of the total that can be avoided or are assumed, and how it can grow."""
+    bill, usage, rows = result.bill, result.usage, []
+
+    def convert(usd: Decimal, *, is_partial: bool = False) -> str:
+        return format_sum(per.amount(usd, bill.hours_per_month), per, is_partial=is_partial)
+
+    if spare := estimate_spare_cost(result.evaluation, result.cluster.context.catalog):
+        rows.append(("Spare nodes for an AZ outage", convert(spare), "included"))
+    if manual := sum_manual_charges(result.evaluation):
+        rows.append(("GuardDuty", convert(manual), "included, but you enable it manually"))
+    if usage.assumed:
+        span = f"{convert(result.idle_usage_usd)} if idle, {convert(usage.busy)} if busy"
+        example = "metrics" if result.idle_usage_usd else "traffic"
+        rows.append(
+            (f"Assumed usage, such as {example}", convert(usage.assumed), f"included; {span}")
+        )
+    if outlook.at_peak is not None and not bill.unpriced and outlook.at_peak > bill.total:
+        peak = convert(outlook.at_peak, is_partial=bill.is_lower_bound)
+        rows.append(("Total at peak load", peak, ""))
+    if (most := find_maximum(bill, outlook)) and not _lacks_nodes(bill):
+        obstacle = outlook.fleet.obstacle and f"but {outlook.fleet.obstacle}"
+        total = convert(most.usd, is_partial=most.is_lower_bound)
+        rows.append((f"Total at {most.limit}", total, obstacle))
+    return screen.format_table((), rows, right=(1,)) if rows else []
+
+
+def _lacks_nodes(bill: Bill) -> bool:
+    """Without the nodes of its NodePools, the total is only the bottom of a range."""
+    return any(gap.kind is GapKind.NODES for gap in bill.omitted)
+
+
 def _format_share(amount: Decimal, total: Decimal) -> str:
     if not amount:
         return ""
@@ -173,10 +198,11 @@ def _list_warnings(result: CostResult, outlook: CostOutlook) -> list[str]:
 
 def _describe_basis(result: CostResult, outlook: CostOutlook) -> str:
     bill, today = result.bill, result.evaluation.today
-    excluded = f"; excludes {format_count(len(outlook.beside), 'other item')}"
+    excluded = f", without {format_count(len(outlook.beside), 'other item')}"
     sentences = [f"Based on {describe_price_basis(bill)}{excluded if outlook.beside else ''}."]
     lines = (line for line in bill.lines if line.provenance and is_stale(line.provenance, today))
     stale = sum((line.amount or 0 for line in lines), Decimal(0))
     if stale > bill.total * _NOTABLE_STALE_SHARE:
         sentences.append(f"{format_share(stale / bill.total)} of the total uses outdated prices.")
-    return " ".join([*sentences, "Add -v for details."])
+    measure = ", or --bill to measure the usage" if result.usage.assumed else ""
+    return " ".join([*sentences, f"Add -v for details{measure}."])

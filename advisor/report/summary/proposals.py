@@ -1,126 +1,161 @@
-"""Summarize the results of ``propose``."""
+"""Summarize the results of ``propose``: the answer, the designs, the assumptions, the next step."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import math
+from collections.abc import Iterator, Mapping
 from typing import Final
 
 from advisor.actions.propose import ProposalResult, name_proposals
-from advisor.formats.workloads import WorkloadTotals
-from advisor.model.vocabulary import Purchase, ScenarioId
+from advisor.model.design import Design
+from advisor.model.vocabulary import Environment, Purchase, ScenarioId
 from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.proposals.budget_offers import Offer, Wish
-from advisor.recommend.proposals.proposing import Proposal, Proposals
-from advisor.recommend.proposals.titles import LEAN
+from advisor.recommend.proposals.proposing import Compromise, Proposal, Proposals
+from advisor.recommend.proposals.routing_offer import estimate_routing_saving
 from advisor.recommend.ranking.price_split import describe_eks_extras
+from advisor.report.layout.columns import fit_columns
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
-from advisor.report.search.priced_assumptions import SUMMARIZED_ASSUMPTIONS, rank_assumptions
-from advisor.report.search.proposal_notes import (
-    BACKUP_OPTION,
-    EVICTION_OPTION,
-    REPAIR_OPTION,
-    describe_omitted_platforms,
-    describe_pod_size_totals,
-    list_assumptions,
-    list_manifest_changes,
-)
-from advisor.report.search.proposals import (
-    describe_outcome,
-    describe_proposal_nodes,
-    describe_request_estimates,
-    describe_requirements,
-    list_shortlisted_proposals,
-)
+from advisor.report.search import proposal_notes as notes
+from advisor.report.search import proposals as phrases
+from advisor.report.search.priced_assumptions import ASSUMPTION_HEADER, split_assumptions
 from advisor.report.summary.total_caveats import describe_incomplete_prices
-from advisor.report.summary.trade_offs import describe_scenario_differences
 from advisor.report.wording.controls import describe_regulated_cost
-from advisor.report.wording.designs import (
-    list_network_savings,
-    summarize_difference,
-)
-from advisor.report.wording.lean import describe_lean_losses
-from advisor.report.wording.open_needs import describe_open_needs
-from advisor.report.wording.routing_offer import describe_routing_offer
+from advisor.report.wording.designs import describe_backends, summarize_difference
+from advisor.report.wording.lean import summarize_lean_design
+from advisor.report.wording.open_needs import describe_open_needs, shorten_open_need
 from advisor.report.wording.totals import format_total
-from advisor.text import capitalize_first, format_dollars, join_sentences, join_words, pluralize
+from advisor.scenarios import Outcome
+from advisor.text import capitalize_first, format_count, format_dollars, join_sentences
 
-_RISK_OPTIONS: Final = (EVICTION_OPTION, BACKUP_OPTION, REPAIR_OPTION)
-"""The options whose assumptions can rule a design out, whatever they cost."""
-_OFFER_OPTIONS: Final = {
+_OFFER_OPTIONS: Final[dict[str, str]] = {
     Wish.ON_DEMAND: "remove --no-spot",
     Wish.COMMITMENT: f"add --commitment {Purchase.COMPUTE_SAVINGS_PLAN_1Y}",
     Wish.EKS: "add --tool kops",
-    Wish.THIRD_ZONE: "give the same answers in the wizard",
-    Wish.LEAN: "give the same answers in the wizard",
-    Wish.INTERRUPTIONS: "give the same answers in the wizard",
     Wish.X86: "add --graviton",
     Wish.AVAILABILITY: "remove --availability",
     Wish.ZONE: "use --no-survive-zone",
     Wish.SCENARIOS: "remove --survive",
     Wish.TOOL: "remove --tool",
+    Wish.PRODUCTION: f"add --environment {Environment.DEVELOPMENT}",
 }
+_DETAILS_HINT: Final = "Add -v for details."
 
 
-def summarize_proposals(result: ProposalResult, screen: Screen, *, name: str | None) -> str:
-    """Render the proposals or, if none fits, the result of relaxing each requirement."""
+def summarize_proposals(
+    result: ProposalResult, screen: Screen, *, name: str | None, note_on_name: str = ""
+) -> str:
+    """Render the proposals or, if none fits, the result of relaxing each requirement.
+
+    ``name`` is the prefix under which the proposals that fit were saved.
+    """
     found, requirements = result.proposals, result.requirements
-    titled = list_shortlisted_proposals(found)
-    headline, *explanation = describe_outcome(requirements, found)
-    shown = found.recommended or found.closest
-    warnings = [*found.notes, *describe_incomplete_prices([shown.evaluation] if shown else [])]
-    if found.fitting:
-        warnings += list_manifest_changes(requirements, found)
-        action = _describe_saving(result, titled, name)
-    else:
-        action = _describe_offer_options(found)
-    notes: tuple[str | Cell, ...] = (
-        describe_omitted_platforms(found),
-        join_sentences(
-            f"Sized for {describe_requirements(requirements)}.",
-            describe_request_estimates(found, result.estimated_pods),
-            _describe_stated_requests(result.workload),
-        ),
-        _describe_assumptions(result),
-        *result.notes_on_defaults,
-        describe_regulated_cost(shown.evaluation) if shown else "",
-        describe_routing_offer(shown.evaluation) if shown else "",
-        Cell(join_sentences(action, "Add -v for all assumptions, scenarios and warnings.")),
-    )
-    return join_blocks(
-        screen.wrap(headline, Style.BOLD)
-        + screen.wrap_each(describe_open_needs(result.open_needs), Style.WARNING)
-        + screen.wrap(join_sentences(*explanation))
-        + screen.wrap_each(warnings, Style.WARNING),
-        _format_table(titled, shown or titled[0][1], screen) if titled else [],
-        screen.format_notes(notes),
-    )
-
-
-def _describe_stated_requests(load: WorkloadTotals) -> str:
-    if not (load.read and (load.without_cpu or load.without_memory)):
-        return ""
-    vcpus, memory_gib = float(load.vcpus), round(float(load.memory_gib), 2)
-    return f"The manifests request {vcpus:,g} {pluralize('vCPU', vcpus)} and {memory_gib:,g} GiB."
-
-
-def _describe_offer_options(found: Proposals) -> str:
-    """Say which option leads to each row that fits."""
-    hints = [
-        f"For {number}, {_spell_offer(compromise.offer)}."
-        for number, compromise in enumerate(found.compromises, 1)
-        if compromise.offer
+    first = found.first.evaluation
+    headline, *conflict = phrases.describe_outcome(requirements, found)
+    warnings = [
+        *describe_open_needs(list(map(shorten_open_need, result.open_needs))),
+        *found.notes,
+        *describe_incomplete_prices([first]),
+        *(notes.list_manifest_changes(requirements, found) if found.fitting else ()),
     ]
-    if _misses_only_automatic_failover(found):
-        standby = "run ask with --answer region-mode=warm-standby"
-        hints.insert(0, f"For 1, omit --survive region, and then {standby}.")
-    return " ".join(hints) or "To find a design, relax a requirement or an assumption."
+    saved = name_proposals(result, name) if name else {}
+    if found.fitting:
+        table = _format_designs(found, saved, screen)
+        next_steps = _format_next_steps(saved, note_on_name, screen)
+    else:
+        table = _format_compromises(found, screen) + screen.wrap(_describe_way_out(found))
+        next_steps = screen.wrap(f"Nothing was saved. {_DETAILS_HINT}" if name else _DETAILS_HINT)
+    return join_blocks(
+        screen.wrap(join_sentences(headline, _describe_zone_outage(found)), Style.BOLD)
+        + screen.wrap_each(conflict),
+        screen.format_notes(Cell(text, Style.WARNING) for text in warnings),
+        _format_explanation(result, screen),
+        table,
+        screen.format_table(ASSUMPTION_HEADER, list(_iter_assumptions(result)), right=(1,)),
+        screen.format_notes(result.notes_on_defaults),
+        next_steps,
+    )
 
 
-def _misses_only_automatic_failover(found: Proposals) -> bool:
-    if not found.compromises or found.compromises[0].wishes != (Wish.SCENARIOS.value,):
-        return False
-    missed = found.compromises[0].proposal.evaluation.scenarios.missed
-    return [result.scenario.id for result in missed] == [ScenarioId.REGION]
+def _describe_zone_outage(found: Proposals) -> str:
+    if found.recommended is None:
+        return ""  # the table has a column for it
+    outage = found.recommended.evaluation.scenarios[ScenarioId.ZONE]
+    if outage.survived:
+        return "It survives an AZ outage."
+    if outage.workloads.outcome is Outcome.UNAFFECTED:
+        return f"In an AZ outage, the API is {outage.api.outcome}."
+    return f"In an AZ outage, workloads are {outage.workloads.outcome}."
+
+
+def _format_explanation(result: ProposalResult, screen: Screen) -> list[str]:
+    """Say what the first design is for, and list the reasons for it."""
+    found, requirements, first = result.proposals, result.requirements, result.proposals.first
+    lines = screen.wrap(
+        f"A {requirements.environment} cluster for {phrases.describe_workload(requirements)}, "
+        f"with {phrases.describe_architecture(first.design)}."
+    )
+    points = (
+        phrases.describe_requirements(requirements),
+        "" if found.fitting else f"The closest design is {phrases.describe_proposal_nodes(first)}.",
+        *found.reasons,
+        *found.trade_offs,
+        describe_backends(first.design),
+        describe_regulated_cost(first.evaluation),
+    )
+    return lines + [line for text in points if text for line in screen.wrap_after("- ", text)]
+
+
+def _format_designs(found: Proposals, saved: Mapping[str, Design], screen: Screen) -> list[str]:
+    """Format the shortlist, and say what it or one of its prices leaves out."""
+    table, extras = [["Design", "Per month", "Saved as", "How it differs"]], ""
+    for title, proposal in phrases.list_shortlisted_proposals(found):
+        design = proposal.design
+        unsaved = "" if design.control_plane.managed else f"(--tool {design.provisioner.tool})"
+        name = next((name for name, each in saved.items() if each == design), unsaved)
+        table.append([title, _format_price(proposal), name, _describe_difference(proposal, found)])
+        extras = extras or describe_eks_extras(found.first.evaluation, proposal.evaluation)
+    header, *rows = table if saved else [[*row[:2], row[3]] for row in table]
+    # A saved name is never wrapped, so that it can be copied.
+    widths = fit_columns([header, *rows], screen.width, (1, 2) if saved else (1,))
+    first: Row = [*rows[0][:-1], Cell(rows[0][-1], Style.GOOD)]
+    lines = screen.format_table(header, [first, *rows[1:]], (1,), widths=widths)
+    omitted = extras and f"{capitalize_first(extras)}.", notes.describe_omitted_platforms(found)
+    return lines + screen.format_notes(omitted)
+
+
+def _format_price(proposal: Proposal) -> str:
+    return format_total(proposal.evaluation.bill, format_dollars)
+
+
+def _describe_difference(proposal: Proposal, found: Proposals) -> str:
+    if proposal is found.lean:
+        return summarize_lean_design(proposal.design, found.first.design)
+    if proposal.reason:
+        return "Recommended"
+    return summarize_difference(proposal.evaluation, found.first.design)
+
+
+def _format_compromises(found: Proposals, screen: Screen) -> list[str]:
+    rows = []
+    for each in found.compromises:
+        outage = str(each.proposal.evaluation.scenarios[ScenarioId.ZONE].outcome)
+        title = phrases.title_compromise(each, found)
+        rows.append((title, _format_price(each.proposal), outage, _spell_compromise(each)))
+    return screen.format_table(("Design", "Per month", "AZ outage", "To get it"), rows, (1,))
+
+
+def _spell_compromise(compromise: Compromise) -> str:
+    """Return the options that lead to a design; empty if no single change does."""
+    evaluation = compromise.proposal.evaluation
+    if compromise.offer:
+        return _spell_offer(compromise.offer)
+    if compromise.wishes == (Wish.BUDGET,):
+        return f"use --budget {math.ceil(evaluation.bill.total)}"
+    missed = [result.scenario.id for result in evaluation.scenarios.missed]
+    if compromise.wishes == (Wish.SCENARIOS,) and missed == [ScenarioId.REGION]:
+        return "omit --survive region, and then run ask with --answer region-mode=warm-standby"
+    return "" if compromise.wishes[1:] else _OFFER_OPTIONS.get(compromise.wish, "")
 
 
 def _spell_offer(offer: Offer) -> str:
@@ -128,7 +163,7 @@ def _spell_offer(offer: Offer) -> str:
     if offer.wish is Wish.SPARE_CAPACITY:
         return f"use --zone-capacity {design.goals.capacity_after_zone_loss}"
     if offer.wish is not Wish.SIZE:
-        return _OFFER_OPTIONS[offer.wish]
+        return _OFFER_OPTIONS.get(offer.wish, "choose it in the wizard")
     workload, options = design.workload, [f"--pods {design.workload.pods}"]
     if CPU_REQUESTS in design.origin.given:
         options.append(f"--vcpus {workload.cpu_requests_vcpus:.10g}")
@@ -137,69 +172,60 @@ def _spell_offer(offer: Offer) -> str:
     return f"use {' '.join(options)}"
 
 
-def _format_table(
-    titled: Sequence[tuple[str, Proposal]], baseline: Proposal, screen: Screen
-) -> list[str]:
-    rows: list[Row] = [
-        (
-            str(position),
-            title,
-            format_total(proposal.evaluation.bill, format_dollars),
-            _describe_difference(baseline, proposal),
+def _describe_way_out(found: Proposals) -> str:
+    if found.compromises[1:]:
+        return "Each design after the first fits the budget." if found.closest else ""
+    if usd := found.development_usd:
+        return (
+            f"The lowest price is {format_dollars(usd)}/month, for a development cluster: use "
+            f"--environment {Environment.DEVELOPMENT} --budget {math.ceil(usd)}."
         )
-        for position, (title, proposal) in enumerate(titled, 1)
+    has_option = _spell_compromise(found.compromises[0])
+    return "" if has_option else "To find a design, relax a requirement or an assumption."
+
+
+def _iter_assumptions(result: ProposalResult) -> Iterator[Row]:
+    """Yield the guesses, the most expensive assumptions, and those that can rule a design out."""
+    found, requirements, first = result.proposals, result.requirements, result.proposals.first
+    if not (result.workload.read or "workload.pods" in requirements.stated):
+        yield format_count(requirements.pods, "pod"), "", "--pods or --load"
+    yield from _iter_pod_sizes(result)
+    yield from (each.row for each in split_assumptions(found)[0])
+    if saving := estimate_routing_saving(first.evaluation, first.evaluation.scenarios.catalog):
+        yield "No topology-aware routing", format_dollars(saving), "ask --answer zone-aware-routing"
+    if requirements.assumes_production:
+        yield "A production cluster", "", "--environment"
+    if requirements.commitment is Purchase.ON_DEMAND:
+        yield "No Savings Plan", "", "--commitment"
+    for each in notes.list_assumptions(requirements, found):
+        if each.option in notes.RISK_OPTIONS:
+            yield each.text, "", each.option
+
+
+def _iter_pod_sizes(result: ProposalResult) -> Iterator[Row]:
+    """Yield the requests that were guessed, and the total for other guesses."""
+    found, load = result.proposals, result.workload
+    vcpus, memory_gib = found.per_pod
+    sizes = {f"{vcpus:g} vCPUs": load.without_cpu, f"{memory_gib:g} GiB": load.without_memory}
+    guessed = " and ".join(size for size, pods in sizes.items() if pods)
+    if guessed and load.read:
+        pods = format_count(max(sizes.values()), "pod")
+        yield f"Guess: {guessed} a pod, for {pods} with missing requests", "", "set the requests"
+    elif guessed:
+        yield f"Guess: {guessed} a pod", "", "--vcpus, --memory or --load"
+    for pod, usd in found.pod_size_totals:
+        yield f"  total at {notes.format_guessed_requests(pod, load)}", format_dollars(usd), ""
+
+
+def _format_next_steps(saved: Mapping[str, Design], note_on_name: str, screen: Screen) -> list[str]:
+    if not saved:
+        return screen.wrap(f"To save the designs, add --name NAME. {_DETAILS_HINT}")
+    name, design = next(iter(saved.items()))
+    count = f"Saved {format_count(len(saved), 'design')}."
+    return [
+        *screen.wrap(join_sentences(count, note_on_name, _DETAILS_HINT)),
+        *screen.format_command("Review it in the wizard", name),
+        *screen.format_command(
+            "Export it", "export", design.provisioner.tool, name, "-o", "infra/"
+        ),
     ]
-    return screen.format_table(("N", "Design", "Per month", "How it differs"), rows, (0, 2))
-
-
-def _describe_difference(baseline: Proposal, proposal: Proposal) -> Cell:
-    if proposal.reason:
-        return Cell("Recommended", Style.GOOD)
-    if LEAN in proposal.titles:
-        lead = describe_lean_losses(proposal.design, baseline.design).removesuffix(".")
-    elif baseline.reason:
-        lead = summarize_difference(proposal.evaluation, baseline.design)
-    else:  # a compromise is named for what it gives up
-        savings = list_network_savings(proposal.design, baseline.design)
-        lead = ". ".join((describe_proposal_nodes(proposal), *savings))
-    scenarios = describe_scenario_differences(baseline.evaluation, proposal.evaluation)
-    if extras := describe_eks_extras(baseline.evaluation, proposal.evaluation):
-        lead += f". {capitalize_first(extras)}"
-    return Cell(join_sentences(f"{lead}.", *scenarios) if scenarios else lead)
-
-
-def _describe_saving(
-    result: ProposalResult, titled: Sequence[tuple[str, Proposal]], prefix: str | None
-) -> str:
-    """Say which files hold which row, because the files are named by category."""
-    if prefix is None:
-        return "To save the designs, add --name NAME."
-    unlisted = name_proposals(result, prefix)
-    rows, hints = [], []
-    for number, (_, proposal) in enumerate(titled, 1):
-        design = proposal.design
-        if names := [name for name, saved in unlisted.items() if saved == design]:
-            rows.append(f"{number} as {join_words(names)}")
-            unlisted = {name: saved for name, saved in unlisted.items() if name not in names}
-        elif not design.control_plane.managed:
-            hints.append(f"To save {number}, add --tool {design.provisioner.tool}.")
-    others = f"Also saving {join_words(list(unlisted))}, which -v shows." if unlisted else ""
-    return join_sentences(f"Saving {'; '.join(rows)}.", others, *hints)
-
-
-def _describe_assumptions(result: ProposalResult) -> str:
-    """Name the most expensive assumptions, each with the option that changes it."""
-    found, requirements = result.proposals, result.requirements
-    ranked = list(map(str, rank_assumptions(found)[:SUMMARIZED_ASSUMPTIONS]))
-    if totals := describe_pod_size_totals(found, result.workload):
-        option = "set the requests" if result.workload.read else "--vcpus, --memory"
-        ranked.insert(0, f"the guessed pod size, for a total of {totals} ({option})")
-    priced = "; ".join(ranked)
-    risks = (each for each in list_assumptions(requirements, found) if each.option in _RISK_OPTIONS)
-    is_on_demand = requirements.commitment is Purchase.ON_DEMAND
-    return join_sentences(
-        f"{requirements.environment.value.capitalize()} cluster (--environment).",
-        "No Savings Plan (--commitment)." if is_on_demand else "Prices include the commitment.",
-        f"Most expensive assumptions, per month: {priced}." if priced else "",
-        *(f"{risk.text} ({risk.option})." for risk in risks),
-    )

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from decimal import Decimal
 
 from advisor.cost.charges import Charge
+from advisor.cost.parts import sum_lines
 from advisor.evaluate import Evaluation
 from advisor.model.design import is_imported
 from advisor.model.text import printable
 from advisor.report.wording.totals import describe_estimates, describe_unpriced
-from advisor.text import format_dollars, join_sentences
+from advisor.text import join_sentences
 
 
 def describe_incomplete_prices(
@@ -31,10 +33,7 @@ def describe_incomplete_prices(
     ]
 
 
-def describe_manual_charges(evaluation: Evaluation) -> str:
-    """Return a clause about what the total includes although no export creates it."""
-    lines = evaluation.bill.lines
-    usd = sum(line.amount or 0 for line in lines if line.charge is Charge.RUNTIME_MONITORING)
-    if not usd or is_imported(evaluation.design):
-        return ""
-    return f"includes {format_dollars(usd)} for GuardDuty, which you enable manually"
+def sum_manual_charges(evaluation: Evaluation) -> Decimal:
+    """Return what the total includes for GuardDuty, although no export enables it."""
+    lines = () if is_imported(evaluation.design) else evaluation.bill.lines
+    return sum_lines(line for line in lines if line.charge is Charge.RUNTIME_MONITORING)

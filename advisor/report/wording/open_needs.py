@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any, Final
 
 from advisor.model.needs.open_needs import OpenNeed, OpenNeedKind
 from advisor.model.text import printable
+from advisor.report.layout.screen import DEFAULT_SCREEN
 from advisor.text import join_first
 
 _LABELS: Final = {
@@ -16,6 +18,7 @@ _LABELS: Final = {
 }
 _MAX_WORKLOADS: Final = 3
 _MAX_NAME_LENGTH: Final = 200
+_MAX_SUMMARY_LINES: Final = 3
 
 
 def describe_open_needs(needs: Sequence[OpenNeed]) -> list[str]:
@@ -31,6 +34,17 @@ def describe_open_needs(needs: Sequence[OpenNeed]) -> list[str]:
         if bare:
             paragraphs.append(f"{label}: {'; '.join(bare)}.")
     return paragraphs
+
+
+def shorten_open_need(need: OpenNeed) -> OpenNeed:
+    """Drop the remedy of a rule, and then its cause, if the need is too long for a summary."""
+    for form in (need, replace(need, remedy="")):
+        if (
+            not need.rule
+            or len(DEFAULT_SCREEN.wrap(describe_open_need(form))) <= _MAX_SUMMARY_LINES
+        ):
+            return form
+    return replace(need, remedy="", cause="")
 
 
 def describe_open_need(need: OpenNeed) -> str:

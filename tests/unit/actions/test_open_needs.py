@@ -71,7 +71,7 @@ def run_propose(capsys, *options):
 def test_propose_shows_them_directly_below_the_recommendation_and_in_json(tmp_path, capsys):
     file = str(write_unmodeled_workload(tmp_path))
     out = " ".join(run_propose(capsys, "--load", file).split())
-    headline, _, below = out.partition("/month, excluding monitoring and pod logs. ")
+    headline, _, below = out.partition("pod logs. In an AZ outage, workloads are down. ")
     assert headline.startswith("Recommended: ")
     assert below.startswith("Not read: the pods of ")
     assert "Not modeled: scheduler volcano (ml/train, ml/tune); RuntimeClass gvisor" in below

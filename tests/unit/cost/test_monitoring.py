@@ -13,7 +13,7 @@ from advisor.formats.writing import export
 from advisor.plan.components.monitoring import measure_monitored_size
 from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.report.summary.comparison_costs import build_caveat_rows
-from advisor.report.summary.total_caveats import describe_manual_charges
+from advisor.report.summary.total_caveats import sum_manual_charges
 from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.totals import (
     append_exclusions,
@@ -224,13 +224,13 @@ GUARDDUTY = {"security.runtime_monitoring": True}
 @named_cases(
     "changes, expected",
     {
-        "a new cluster": (GUARDDUTY, "includes $12 for GuardDuty, which you enable manually"),
-        "without GuardDuty": ({}, ""),
-        "an import has it already": (GUARDDUTY | UNKNOWN_PODS, ""),
+        "a new cluster": (GUARDDUTY, 12),
+        "without GuardDuty": ({}, 0),
+        "an import has it already": (GUARDDUTY | UNKNOWN_PODS, 0),
     },
 )
 def test_a_priced_manual_step_is_named(changes, expected):
-    assert describe_manual_charges(price(changes)) == expected
+    assert round(sum_manual_charges(price(changes))) == expected
 
 
 def price_stack(changes):
