@@ -164,7 +164,7 @@ def check_wizard(design, edit):
     assert not others or MORE in rows
     note = describe_side_effects(row.edit)
     for entry in list_safeguards(difference):
-        assert edit.question.path in entry.fields or entry.describe("→") in note
+        assert edit.question.path in entry.fields or f"{entry.title} → {entry.after}" in note
     lines = [*list_consequences(row), *list_other_changes(row)]
     help_text = "\n".join(line.plain for line in lines)
     assert not [f for f in list_new_problems(difference).values() if f.title not in help_text]
@@ -216,7 +216,7 @@ def test_every_option_is_accounted_for(run, home, kind, part):
 @pytest.mark.parametrize(
     ("kind", "question", "value", "expected"),
     [
-        ("import", "compliance", ["pci-dss"], r"API access +Public.* -> Private"),
+        ("import", "compliance", ["pci"], r"API access +Public.* -> Private"),
         ("eks", "environment", "development", r"EBS volume snapshots +Enabled -> Disabled"),
         ("eks", "nat", "none", r"scheme +Internet-facing -> Internal[\s\S]*--rule LB-023"),
         ("preset", "survive-zone-loss", False, r"Nodes +6 x \S+ -> 3 x[\s\S]*Worker nodes +-\$"),

@@ -41,7 +41,7 @@ def describe_safeguards(
     """Name the changes to access and backups, apart from those of the ``answered`` fields."""
     answers, others = compare_settings(before, after, catalog)
     changes = [
-        setting.describe("→")
+        f"{setting.title} → {setting.after}"
         for setting in (*answers, *others)
         if setting.is_safeguard and not setting.concerns(answered)
     ]

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from advisor import decisions
 from advisor.decisions.registry import are_values_equal
 from advisor.errors import AdvisorError
+from advisor.model.queries.api_access import ALLOWLIST, describe_allowlist_fault
 from advisor.tui.questions.answers import (
     describe_rejection,
     get_value_after_choice,
@@ -98,6 +99,8 @@ class AnswerController:
             self._look.sight = self._look.sight._replace(pool=value)
         self._pane.update_state(problem="", typed=None)
         self.announce_region_change(before)
+        if decision.path == ALLOWLIST and (fault := describe_allowlist_fault(self._work.design)):
+            self._pane.notify(fault, severity="warning", timeout=12, markup=False)
         return True
 
     async def point_at_fix(self, rule: str) -> None:
