@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from decimal import Decimal
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from advisor.cost.charges import Category
 from advisor.cost.rates import COMMITMENT_YEARS
@@ -11,21 +11,26 @@ from advisor.cost_causes.causes import Change
 from advisor.cost_causes.instance_causes import PricedInstances
 from advisor.evaluate import Evaluation
 from advisor.model import paths
-from advisor.model.design import Design
+from advisor.model.design import Design, is_imported
 from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.plan.provisioning import takes_etcd_backups
 from advisor.plan.traffic.replication import backup_regions
-from advisor.recommend.ranking.capabilities import describe_removed_capabilities
-from advisor.rules import Severity
-from advisor.rules.rule import PLACEHOLDER_RULES
-from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult
+from advisor.recommend.difference import sort_scenario_changes
+from advisor.recommend.ranking.capabilities import describe_known_losses
+from advisor.recommend.ranking.requirements import REGULATED, Requirement, list_requirements
+from advisor.scenarios import Outcome, ScenarioChange, ScenarioId, ScenarioResult
+from advisor.scenarios.failure_tolerance import measure_tolerance
+
+_USUAL_FAILURES: Final = (ScenarioId.ZONE, ScenarioId.NODE, ScenarioId.CONTROL_PLANE_NODE)
 
 
 class Risks(NamedTuple):
     """What a design accepts that its rival does not."""
 
-    worse: tuple[ScenarioResult, ...]
-    """Its results in the failure scenarios in which it does worse."""
+    worse: tuple[ScenarioChange, ...]
+    """The failure scenarios in which it does worse than the rival, the deciding ones first."""
+    is_serious: bool
+    """Whether the first of them is a goal, a usual failure or an outage of the workloads."""
     undecided: tuple[ScenarioResult, ...]
     """Its results in those in which it may, because the outcome of one design is unknown."""
     unknown: tuple[ScenarioResult, ...]
@@ -39,42 +44,82 @@ class Risks(NamedTuple):
     """Whether only the rival copies its backups to another Region."""
     lost_capabilities: tuple[str, ...]
     """Clauses that say what it lacks, or what it exposes to the internet."""
-    problems: tuple[str, ...]
-    """The rules that report an error or a warning only for this design."""
+    missed_goals: tuple[Requirement, ...]
+    """The goals, apart from failure scenarios, that only the rival meets."""
+    tolerates_fewer_failures: bool
+    """Whether fewer of its control plane nodes or etcd members may fail at once."""
     own_components: tuple[str, ...]
     """The self-managed components that only it has, if it has more of them."""
+
+    @property
+    def weight(self) -> int:
+        """2 for a goal or a serious failure, 1 for other known losses, and otherwise 0."""
+        if self.is_serious or self.missed_goals:
+            return 2
+        backups = self.lost_backups or self.lacks_backup_copies
+        losses = (self.worse, backups, self.lost_capabilities, self.own_components)
+        return int(any(losses) or self.has_more_spot)
 
 
 def find_risks(design: Evaluation, rival: Evaluation) -> Risks:
     """Return the risks of choosing ``design`` instead of ``rival``."""
-    changes = list(map(ScenarioChange, rival.scenarios, design.scenarios))
+    pairs = list(map(ScenarioChange, rival.scenarios, design.scenarios))
+    if design.design.workload.shapes != rival.design.workload.shapes:
+        pairs = list(map(set_unprotected_aside, pairs))  # they would fail in the rival too
+    changes = sort_scenario_changes(pairs, rival, design)
     open_changes = [change for change in changes if _may_be_worse(change) and not _is_worse(change)]
+    worse = tuple(filter(_is_worse, changes))
+    required = (*rival.scenarios.required, *design.scenarios.required)
+    deciding = {*_USUAL_FAILURES, *(each.scenario.id for each in required)}
     return Risks(
-        worse=tuple(change.after for change in changes if _is_worse(change)),
+        worse=worse,
+        is_serious=any(
+            c.scenario.id in deciding or c.after.workloads.outcome is Outcome.DOWN
+            for c in worse[:1]
+        ),
         undecided=tuple(change.after for change in open_changes if change.differs),
         unknown=tuple(change.after for change in open_changes if not change.differs),
         has_more_spot=_get_spot_percent(design) > _get_spot_percent(rival),
         commitment_years=_find_larger_commitment(design, rival),
         lost_backups=_list_lost_backups(design.design, rival.design),
         lacks_backup_copies=_lacks_backup_copies(design.design, rival.design),
-        lost_capabilities=describe_removed_capabilities(rival.design, design.design),
-        problems=tuple(sorted(_list_problems(design) - {f.rule for f in rival.findings.fired})),
+        lost_capabilities=describe_known_losses(rival.design, design.design),
+        missed_goals=_list_missed_goals(design, rival),
+        tolerates_fewer_failures=_tolerates_fewer_failures(design, rival),
         own_components=_list_own_components(design, rival),
     )
 
 
-def list_own_outages(design: Evaluation, rival: Evaluation) -> tuple[ScenarioResult, ...]:
-    """Return the results in which ``design`` is down, and ``rival`` is known not to be."""
-    return tuple(
-        own
-        for own, other in zip(design.scenarios, rival.scenarios, strict=True)
-        if own.outcome is Outcome.DOWN and other.outcome not in (Outcome.DOWN, Outcome.UNKNOWN)
+def set_unprotected_aside(change: ScenarioChange) -> ScenarioChange:
+    """Return the change without the workloads that no choice of nodes can protect."""
+    return ScenarioChange(*(each._replace(workloads=each.protectable) for each in change))
+
+
+def _list_missed_goals(design: Evaluation, rival: Evaluation) -> tuple[Requirement, ...]:
+    """Test the rival's needs on the design too. Controls are tested only where they are asked."""
+    met = [
+        goal for goal in list_requirements(rival) if goal.met and goal.id not in list(ScenarioId)
+    ]
+    own = {goal.id: goal.met for goal in list_requirements(design, rival.design.goals)}
+    return tuple(goal for goal in met if own.get(goal.id, goal.id != REGULATED) is False)
+
+
+def _tolerates_fewer_failures(design: Evaluation, rival: Evaluation) -> bool:
+    own, other = (measure_tolerance(each.scenarios.cluster) for each in (design, rival))
+    if own is None or other is None:
+        return False
+    return (own.nodes.failures, own.members.failures) < (
+        other.nodes.failures,
+        other.members.failures,
     )
 
 
 def _list_own_components(design: Evaluation, rival: Evaluation) -> tuple[str, ...]:
     if len(design.own_work) <= len(rival.own_work):
         return ()
+    is_same_platform = design.design.control_plane.managed == rival.design.control_plane.managed
+    if is_same_platform and is_imported(rival.design) and not is_imported(design.design):
+        return ()  # a cluster's files need not show its add-ons
     shared = {component.name for component in rival.own_work}
     return tuple(each.label for each in design.own_work if each.name not in shared)
 
@@ -153,8 +198,3 @@ def _lacks_backup_copies(design: Design, rival: Design) -> bool:
 def _get_spot_percent(evaluation: Evaluation) -> int:
     lines = [line for line in evaluation.bill.lines if line.category is Category.NODES]
     return PricedInstances(evaluation, lines).purchase_mix.spot_percent
-
-
-def _list_problems(evaluation: Evaluation) -> set[str]:
-    fired = evaluation.findings.fired
-    return {f.rule for f in fired if f.severity is not Severity.ADVICE} - set(PLACEHOLDER_RULES)

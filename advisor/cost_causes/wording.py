@@ -10,7 +10,7 @@ from advisor.cost.charges import Charge
 from advisor.cost.rates import PURCHASE_NAMES
 from advisor.cost_causes import causes
 from advisor.cost_causes.causes import Cause, Change, Instances, PurchaseMix, Reserve
-from advisor.text import format_count, format_usd, join_words, lower_first_word
+from advisor.text import format_count, format_usd, join_words
 
 _ZONE_WORDS: Final = {
     2: ("two", "half"),
@@ -84,20 +84,17 @@ class _Sentence(NamedTuple):
     predicate: str
 
 
-def describe_causes(found: Sequence[Cause], name: str, baseline: str) -> str:
-    """Return a sentence for each cause. "It" follows only a sentence about the same design."""
-    texts, previous = [], ""
+def describe_causes(found: Sequence[Cause], name: str, baseline: str, previous: str = "") -> str:
+    """Return a sentence for each cause. "It" follows only a sentence about the same design.
+
+    ``previous`` is the subject of the sentence before them.
+    """
+    texts = []
     for cause in found:
         subject, predicate = _describe_cause(cause, _Names(name, baseline))
         texts.append(f"{'It' if subject == previous == name else subject} {predicate}.")
         previous = subject
     return " ".join(texts)
-
-
-def describe_cause_as_clause(cause: Cause, name: str, baseline: str) -> str:
-    """Return a cause as it continues a sentence about the design ``name``."""
-    subject, predicate = _describe_cause(cause, _Names(name, baseline))
-    return f"{'it' if subject == name else lower_first_word(subject)} {predicate}"
 
 
 def _describe_cause(cause: Cause, names: _Names) -> _Sentence:

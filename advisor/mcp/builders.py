@@ -28,7 +28,7 @@ from advisor.report.cost.estimate import describe_line
 from advisor.report.failures.availability import get_downtime_estimates
 from advisor.report.failures.rescheduling import rescheduling_data
 from advisor.report.rule_explanation import explain
-from advisor.report.summary.comparison_explanation import describe_explanations
+from advisor.report.summary.comparison_explanation import serialize_explanations
 from advisor.report.wording.controls import controls_data
 from advisor.report.wording.downtime import NO_WORKERS, format_headline
 from advisor.report.wording.findings import summarize_finding_counts
@@ -151,11 +151,11 @@ def build_compare_response(
     cost_notes = describe_totals(result.names, [each.bill for each in evaluations])
     if combined := sum_siblings(evaluations):
         cost_notes.append(describe_combined_cost(combined))
-    explanations = describe_explanations(evaluations, result.names, verdict)
+    explanations = serialize_explanations(evaluations, result.names)
     return responses.CompareResponse(
         recommended=None if verdict.winner is None else result.names[verdict.winner],
         reason=verdict.reason,
-        explanation=[text for each in explanations for text in each.list_paragraphs()],
+        explanation=[text for each in explanations for text in each["text"]],
         scenarios=[
             {r.scenario.id.value: r.outcome.value for r in evaluation.scenarios if not r.survived}
             for evaluation in evaluations

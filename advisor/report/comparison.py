@@ -26,10 +26,7 @@ from advisor.report.layout.columns import GAP
 from advisor.report.layout.details import omit_repeats
 from advisor.report.layout.screen import Screen
 from advisor.report.summary.comparison import format_section
-from advisor.report.summary.comparison_explanation import (
-    describe_explanations,
-    serialize_explanation,
-)
+from advisor.report.summary.comparison_explanation import serialize_explanations
 from advisor.report.summary.comparison_rows import build_scenario_rows
 from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.report.wording import downtime
@@ -265,7 +262,6 @@ def comparison_data(
     verdict = choose_design(comparison.evaluations, names)
     answering = list_answering_designs(comparison)
     names = list(names or _list_design_names(comparison))
-    explanations = describe_explanations(comparison.evaluations, names, verdict)
     return {
         "designs": names,
         "verdict": {
@@ -273,7 +269,7 @@ def comparison_data(
             "reason": verdict.reason,
             "comparable": verdict.comparable,
         },
-        "explanations": list(map(serialize_explanation, explanations)),
+        "explanations": serialize_explanations(comparison.evaluations, names),
         "scenarios": [list(map(scenario_data, each.scenarios)) for each in comparison.evaluations],
         "differing_scenarios": [
             results[0].scenario.id.value

@@ -151,10 +151,11 @@ def test_every_proposal_has_the_defaults_and_names_their_file(run, team_file):
 @pytest.mark.slow
 def test_a_comparison_lists_the_issuer_as_an_answer(run):
     ask(run, "dev", "authentication=oidc", "oidc-issuer=https://a.example", f"roles=admin {ARN}")
-    answers, _, rest = run("compare", "dev", "shop", "-v").out.partition("Derived settings")
+    answers = run("compare", "dev", "shop", "-v").out.partition("Derived settings")[0]
     assert "https://a.example" in answers
     assert f"admin {PROD}/platform" in answers
-    assert "OIDC client ID" in rest
+    assert "OIDC client ID" not in answers, "it is set in neither design"
+    assert "IAM-072" in answers
 
 
 @pytest.mark.slow

@@ -69,7 +69,7 @@ def test_compare_counts_the_nodes_of_all_groups_in_one_row(run, proposed, tmp_pa
     cheapest = save(proposed.proposals.fitting[0].design, tmp_path / "cheapest.yaml")
     text = run("compare", save(proposed.recommended, tmp_path / "shop.yaml"), cheapest).out
     assert re.search(r"\nNodes +6 x \S+ +6 x \S+, 50% Spot", text)
-    assert "node count" not in text
+    assert not re.search(r"(?m)^\w+ node count  |Desired node count", text)
 
 
 @pytest.mark.long

@@ -90,7 +90,7 @@ def test_totals_that_omit_the_same_items_have_a_difference(text):
     write("before.yaml", EKSCTL + KARPENTER)
     write("after.yaml", EKSCTL.replace("desiredCapacity: 10", "desiredCapacity: 3") + KARPENTER)
     output = text("compare", "before.yaml", "after.yaml")
-    assert "/month less for what is priced" in output
+    assert "/month less than before.yaml for what is priced" in output
     assert "before.yaml, after.yaml: Not priced: nodes launched by Karpenter" in output
 
 

@@ -10,13 +10,14 @@ from pathlib import Path
 import pytest
 
 from advisor import api, presets
+from advisor.compare.explanation import explain_differences
 from advisor.inputs import InputOptions
 from advisor.mcp.tools import AdvisorTools
 from advisor.model import paths
 from advisor.model.documents.document import write_design
 from advisor.report.layout.screen import Screen
 from advisor.report.summary.comparison_costs import build_cost_rows
-from advisor.report.summary.comparison_explanation import describe_explanations
+from advisor.report.summary.comparison_explanation import summarize_design
 from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.text import format_dollar_change
 from advisor.tui.application.app import AdvisorApp
@@ -65,20 +66,19 @@ def test_the_causes_agree_with_the_table_and_the_totals(seed):
         result = api.compare([api.load(design, context) for design in designs])
         evaluations = result.comparison.evaluations
         rows = {row.label: row.cells for row in build_cost_rows(evaluations)}
-        for text in describe_explanations(evaluations, result.names, result.verdict):
-            found = text.explanation
+        for found in explain_differences(evaluations):
             total = evaluations[found.position].bill.total - evaluations[0].bill.total
             assert found.usd in (None, total)
-            for part, cause in zip(found.parts, text.causes, strict=True):
-                assert cause.reason
-                change = f"({format_dollar_change(part.dollars)})"
-                assert change in rows[part.label][found.position].text
-                assert change in cause.heading
+            parts, remarks = found.difference.price_parts, summarize_design(found, "b", "a").remarks
+            main = [each for each in remarks if not each.is_minor][: len(parts)]
+            for part, remark in zip(parts, main, strict=True):
+                assert remark.text.removeprefix(f"{part.label}: ") not in ("", remark.text)
+                assert remark.label.text == format_dollar_change(part.dollars)
+                assert f"({remark.label.text})" in rows[part.label][found.position].text
                 explained += 1
             if found.usd:
-                assert found.parts[0].usd * total > 0
-            if found.cheaper is not None:
-                assert found.cheaper == (0 if total > 0 else found.position)
+                assert parts[0].usd * total > 0
+            assert found.dollars * total >= 0
     assert explained
 
 
@@ -108,7 +108,7 @@ async def test_every_view_has_the_same_table(run, home, monkeypatch, seed, count
     markdown = html.unescape(markdown.replace("\\", ""))
     compared = [ComparedDesign(each.name, each.evaluation) for each in clusters]
     app = AdvisorApp(prepare_wizard(context, None, InputOptions()))
-    async with app.run_test(size=(400, 40)) as pilot:
+    async with app.run_test(size=(400, 120)) as pilot:
         await wait_until_idle(pilot)
         await app.push_screen(CompareScreen(compared, app.opening))
         screen = await wait_until_idle(pilot)
@@ -128,8 +128,9 @@ async def test_every_view_has_the_same_table(run, home, monkeypatch, seed, count
     for name, lines in views.items():
         remaining = map(simplify, lines)  # an iterator, so that the order counts too
         assert [row for row in expected_rows if row not in remaining] == [], name
+    summaries = [each for summary in table.summaries.values() for each in summary.list_paragraphs()]
     for output in (text, markdown, strip_tags(page), screen):
-        for sentence in (table.headline, *table.sentences.values(), *table.notes):
+        for sentence in (table.headline, *summaries, *table.notes):
             assert sentence in " ".join(output.split())
 
 

@@ -16,6 +16,11 @@ from tests.cli import conftest as cli
 home, run = cli.home, cli.run
 WIDTH, HEIGHT, FIRST_FINDING, NOTES = 120, 40, 8, 3
 FINDING = re.compile(r"(ERROR|WARN|INFO) ")
+ALWAYS_NAMED = re.compile(
+    r"(?ms)^ERROR .*?\n\n|^(?: +Error|Also different or unknown|The node groups also differ in"
+    r"|Likewise): [^\n]*\n(?:  [^\n:]+\n)*"
+)
+"""Errors, and differences in access, backups and nodes, are named however many there are."""
 
 MODULE = """\
 module "eks" {
@@ -131,7 +136,7 @@ def test_a_first_screen_keeps_its_limits(run, command):
     assert len(list_notes(text)) <= NOTES
     assert "aws_eks_cluster.this" not in text
     if command in ONE_CLUSTER:
-        assert len(re.sub(r"(?ms)^ERROR .*?\n\n", "", text).splitlines()) <= HEIGHT
+        assert len(ALWAYS_NAMED.sub("", text).splitlines()) <= HEIGHT
     if command.startswith("check"):
         assert any(map(FINDING.match, lines[:FIRST_FINDING]))
     if not re.search("2018-kops|eks-standard", command):

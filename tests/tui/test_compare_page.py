@@ -55,8 +55,8 @@ async def test_two_azs_are_explained_and_written_over_no_file_unasked(context):
         assert any(str(page.absolute()) in note.message for note in user.app._notifications)
 
         await pilot.resize_terminal(80, 24)
-        await user.wait_for("nodes are spare", without="─ 2-AZ ─")
-        await user.press("m", then="Worker nodes", without="nodes are spare")
+        await user.wait_for("spare with two AZs", without="─ 2-AZ ─")
+        await user.press("m", then="Worker nodes", without="spare with two AZs")
         assert user.app.work.is_saved
     assert "half of the nodes are spare with two AZs" in page.read_text()
     assert "<title>Comparison of 3-AZ and 2-AZ</title>" in page.read_text()

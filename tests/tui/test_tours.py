@@ -80,7 +80,7 @@ async def test_compare_with_variants(start, screens):
         await tour.press("c")
         await tour.press("escape", records=False)
         text = await pick(tour, "one NAT")
-        assert "but its workloads are down when an AZ is down" in text
+        assert "Risk: Its workloads are down when an AZ is down" in text
         assert "needs an existing NAT gateway" in text
         await tour.press("space")
         await tour.resize(*SMALL)

@@ -169,7 +169,8 @@ async def test_the_design_in_work_is_compared_with_a_preset(wizard: Wizard) -> N
         text = await wait_until_idle(pilot)
         assert "Compare" in text
         assert "No winner." in text
-        assert "Compared with ha-kops, 2018-kops costs $" in text
+        assert "2018-kops costs $" in text
+        assert "than ha-kops" in text
         assert "Per month" in text
         await pilot.press("escape")
         assert isinstance(app.screen, DesignScreen)

@@ -69,8 +69,9 @@ def compare(
     """Compare two or more designs, and say which one to choose.
 
     The verdict is followed by a table of the totals, the goals and the answers that differ, and by
-    a sentence for each design. -v adds all other rows. No design wins if the workloads or
-    requirements differ. Decisions that are irreversible on a running cluster are marked with !.
+    why each design costs more or less and what that gains or risks. -v adds all other rows. No
+    design wins if the workloads or requirements differ. Decisions that are irreversible on a
+    running cluster are marked with !.
 
     With --base REF, the arguments are one or more paths in a git repository. Each is compared with
     its version at REF, without changing the work tree. The output shows the change in cost and
@@ -133,8 +134,11 @@ def print_line_item_changes(pair: Sequence[str], output_format: str, common: Com
 
 def _print_comparison(result: api.ComparisonResult, output_format: str, *, verbose: bool) -> None:
     from advisor.report.comparison import comparison_data, format_comparison_details
-    from advisor.report.summary.comparison import render_comparison_markdown, summarize_comparison
-    from advisor.report.summary.comparison_table import ComparisonTable
+    from advisor.report.summary.comparison import (
+        build_comparison_table,
+        render_comparison_markdown,
+        summarize_comparison,
+    )
 
     if output_format == "json":
         data = comparison_data(result.comparison, result.names, result.resized)
@@ -144,11 +148,11 @@ def _print_comparison(result: api.ComparisonResult, output_format: str, *, verbo
     elif output_format == "html":
         from advisor.report.record.comparison_page import render_comparison_page
 
-        table = ComparisonTable(result.comparison, result.names)
+        table = build_comparison_table(result)
         warnings = [text for cluster in result.clusters for text in cluster.warnings]
         click.echo(render_comparison_page(table, warnings), nl=False)
     else:
-        screen, table = detect_screen(), ComparisonTable(result.comparison, result.names)
+        screen, table = detect_screen(), build_comparison_table(result)
         summary = summarize_comparison(result, table, screen)
         details = format_comparison_details(table, summary, screen)
         print_report(append_details(summary, details if verbose else (), screen))

@@ -69,6 +69,7 @@ _TITLES: Final = {
     "nodes.pools[].cgroup": "cgroup version",
     "nodes.pools[].consolidation_policy": "Consolidation policy",
     "nodes.pools[].custom_image": "Custom AMI",
+    "nodes.pools[].expected_root_gib": "Expected root volume usage (GiB)",
     "nodes.pools[].imds.tokens": "IMDSv2 tokens",
     "nodes.pools[].instance_categories": "Instance categories",
     "nodes.pools[].instance_store": "Instance store",

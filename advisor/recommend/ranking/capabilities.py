@@ -5,6 +5,7 @@ from __future__ import annotations
 from advisor.cost.rates import COMMITMENT_YEARS
 from advisor.decisions.needs.need_tests import EXPOSURE_FIELDS, INTERNET_EGRESS
 from advisor.model.design import Design, is_imported
+from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.model.queries.ingress_traffic import has_only_layer_4_traffic
 from advisor.model.sections.infrastructure import NodePool, list_purchase_shares
 from advisor.model.vocabulary import (
@@ -32,6 +33,12 @@ _ABSENCES = {
     "internet egress": "the nodes must do without internet egress",
     "node autoscaler": "no autoscaler adds nodes",
 }
+_DECIDING_FIELDS = {
+    "load balancer": "load_balancing.kind",
+    "HTTP routing": "load_balancing.ingress",
+    "internet egress": INTERNET_EGRESS,
+    "node autoscaler": "autoscaling.engine",
+}
 _BRIEF_LOSSES = {
     "load balancer": "No traffic from outside",
     "HTTP routing": "No HTTP routing",
@@ -56,10 +63,14 @@ def describe_losses_briefly(before: Design, after: Design) -> list[str]:
     return [_BRIEF_LOSSES[key] for key in _list_removed_properties(before, after)]
 
 
-def describe_removed_capabilities(before: Design, after: Design) -> tuple[str, ...]:
-    """Return a clause about ``after`` for each property of ``before`` that it lacks."""
+def describe_known_losses(before: Design, after: Design) -> tuple[str, ...]:
+    """Return a clause about ``after`` for each property of ``before`` that it is known to lack."""
     clauses = _ABSENCES | list_internet_exposures(after)
-    return tuple(clauses[key] for key in _list_removed_properties(before, after))
+    return tuple(
+        clauses[key]
+        for key in _list_removed_properties(before, after)
+        if not any(is_stand_in(each, _DECIDING_FIELDS.get(key, key)) for each in (before, after))
+    )
 
 
 def _list_removed_properties(before: Design, after: Design) -> list[str]:

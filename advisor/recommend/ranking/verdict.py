@@ -4,18 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import permutations
 from typing import Final, NamedTuple
 
-from advisor.decisions.lookup.typed_values import format_answer
 from advisor.evaluate import Evaluation
-from advisor.model.design import Design
-from advisor.model.imported.unknown_inputs import is_workload_size_unknown
 from advisor.model.queries.node_platforms import uses_auto_mode
 from advisor.model.queries.siblings import are_siblings
 from advisor.model.queries.zone_goals import get_zone_loss_capacity, has_zone_outage_goal
 from advisor.model.vocabulary import ZoneLossCapacity
-from advisor.plan.capacity.required_sizes import is_workload_assumed
-from advisor.recommend.ranking.capabilities import describe_removed_capabilities
+from advisor.recommend.ranking.capabilities import describe_known_losses
 from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.recommend.ranking.ordering import (
     Candidate,
@@ -28,22 +25,15 @@ from advisor.recommend.ranking.ordering import (
 )
 from advisor.recommend.ranking.reasons import describe_advantage, describe_cost, explain_choice
 from advisor.recommend.ranking.requirements import BUDGET, REGULATED
+from advisor.recommend.ranking.shared_needs import (
+    explain_different_needs,
+    has_assumed_load,
+    share_goals,
+)
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioId
-from advisor.text import format_whole_dollars
+from advisor.text import format_count, format_whole_dollars, join_sentences
 
-_REQUIREMENTS: Final = {
-    "environment": "environments",
-    "survive_zone_loss": "required scenarios",
-    "required_scenarios": "required scenarios",
-    "availability_percent": "availability targets",
-    "monthly_budget_usd": "budgets",
-    "rpo_minutes": "recovery point objectives",
-    "rto_minutes": "recovery time objectives",
-    "network_access": "needs for network access",
-    "compliance": "regulated baselines",
-}
-"""The goals that designs must share. The verdict names the others as reasons for a rival."""
 _THREE_ZONES: Final = "three-zones-for-an-outage"
 _LOWER_LEVELS: Final = {
     ZoneLossCapacity.NORMAL: "the normal load is enough after an AZ outage",
@@ -69,23 +59,31 @@ class Verdict(NamedTuple):
 def choose_design(evaluations: Sequence[Evaluation], names: Sequence[str] = ()) -> Verdict:
     """Return the verdict on one or more designs. ``names`` default to the designs' own."""
     names = names or [evaluation.design.name for evaluation in evaluations]
-    candidates = _build_candidates(evaluations, names)
+    shared = share_goals(evaluations)
+    candidates = _build_candidates(shared, names)
     if len(candidates) == 1:
         reason = f"{candidates[0].name} is the only design."
         return Verdict(0, reason, Criterion.EQUIVALENT, summary="the only design.")
     if are_siblings([evaluation.design for evaluation in evaluations]):
         return _decline("The designs are environments of one system, which run side by side.")
-    if obstacle := _explain_different_needs(candidates):
+    if obstacle := explain_different_needs([each.design for each in shared], names):
         return _decline(f"{obstacle}, so none is the best.")
     if all(map(_is_unfit, candidates)):
         return Verdict(None, "Every design misses a goal and has errors.", Criterion.REQUIREMENTS)
-    return _choose_among_comparable(candidates)
+    verdict = _choose_among_comparable(candidates)
+    winner = verdict.winner
+    if winner is None or shared[winner] is evaluations[winner]:
+        return verdict
+    doubt = "It sets no goals, so its recovery and availability targets are not checked."
+    return verdict._replace(
+        reason=f"{verdict.reason} {doubt}", summary=f"{verdict.summary} {doubt}"
+    )
 
 
 def _choose_among_comparable(candidates: Sequence[Candidate]) -> Verdict:
     winner, failed = find_best(candidates), choose(candidates).failed
     for other in candidates:
-        removed = describe_removed_capabilities(other.evaluation.design, winner.evaluation.design)
+        removed = describe_known_losses(other.evaluation.design, winner.evaluation.design)
         if removed and (other not in failed or failed[other].criterion != Criterion.REQUIREMENTS):
             return _decline(
                 f"{winner.name} and {other.name} meet different requirements. "
@@ -110,8 +108,12 @@ def _choose_among_comparable(candidates: Sequence[Candidate]) -> Verdict:
     if is_close and (partial := _find_partial_total(winner, candidates)):
         reason = f"Part of the cost of {partial.name} has no price, so the totals do not compare."
         return Verdict(None, reason, Criterion.COST)
+    if is_close and (assuming := _find_assumed_load(candidates)):
+        reason = f"Part of the load of {assuming.name} is assumed, so the totals do not compare."
+        return Verdict(None, reason, Criterion.COST)
     conditions = [text for other in rivals if (text := _describe_other_need(winner, other))]
-    reason = " ".join([_explain_win(winner, rival, test), *conditions])
+    exception = _describe_exposed_workloads(winner)
+    reason = join_sentences(_explain_win(winner, rival, test), exception, *conditions)
     summary = " ".join([f"{_summarize_win(winner, rivals)}.", *conditions])
     position = candidates.index(winner)
     return Verdict(position, reason, test.criterion, summary=summary, baseline=position)
@@ -160,15 +162,27 @@ def _is_cheaper(one: Candidate, other: Candidate) -> bool:
 def _name_deciding_goal(winner: Candidate, losers: Sequence[Candidate]) -> str:
     """Name the one goal that all of ``losers`` miss, and claim only what ``winner`` meets."""
     if all(_loses_zone(each) for each in losers):
+        if names := winner.evaluation.scenarios[ScenarioId.ZONE].unprotected:
+            return (
+                f"would survive an AZ outage once you change {format_count(len(names), 'workload')}"
+            )
         return "survives an AZ outage"
     open_goals = [goal for goal in winner.requirements if not goal.met]
     if all(each.exceeds_budget for each in losers):
         is_known = all(goal.id != BUDGET for goal in open_goals)
         return "stays within the budget" if is_known else "is not known to exceed the budget"
     if not open_goals:
-        return _name_all_goals(losers)
+        is_exposed = _describe_exposed_workloads(winner)
+        return _name_all_goals(losers) + (" that depend on the cluster" if is_exposed else "")
     titles = " and ".join(f"the {goal.title.lower()}" for goal in open_goals)
     return f"{_name_all_goals(losers)} apart from {titles}"
+
+
+def _describe_exposed_workloads(winner: Candidate) -> str:
+    """The ordering sets aside the workloads that no design can protect, but the user cannot."""
+    names = {name for result in winner.evaluation.scenarios.required for name in result.unprotected}
+    count = format_count(len(names), "workload")
+    return f"That leaves out {count} that no choice of nodes protects." if names else ""
 
 
 def _name_all_goals(losers: Sequence[Candidate]) -> str:
@@ -243,6 +257,14 @@ def _find_partial_total(winner: Candidate, candidates: Sequence[Candidate]) -> C
     return None
 
 
+def _find_assumed_load(candidates: Sequence[Candidate]) -> Candidate | None:
+    """Return an import that is priced for another load than a design that it is compared with."""
+    for one, other in permutations(candidates, 2):
+        if has_assumed_load(one.evaluation.design, other.evaluation.design):
+            return one
+    return None
+
+
 def _decline(reason: str) -> Verdict:
     return Verdict(None, reason, Criterion.KEEP, comparable=False)
 
@@ -260,37 +282,3 @@ def _describe_tie(cheaper: Candidate, other: Candidate) -> str:
             cost += ", before usage charges"
         reason = f"{names} are equivalent for these requirements and {cost}."
     return reason
-
-
-def _explain_different_needs(candidates: Sequence[Candidate]) -> str:
-    """Say what makes the designs answers to different questions; empty if nothing does."""
-    designs = [candidate.evaluation.design for candidate in candidates]
-    if all(_get_workload(design) == _get_workload(designs[0]) for design in designs):
-        return _name_different_goal(designs)
-    # Another tool's files state no goals either, but the workload is what the user can add.
-    for candidate in candidates:
-        if is_workload_size_unknown(candidate.evaluation.design):
-            return f"The size of {candidate.name} is unknown"
-    for candidate in candidates:
-        if is_workload_assumed(candidate.evaluation.design):
-            return f"The workload of {candidate.name} is unknown"
-    return _name_different_goal(designs) or "The designs have different workloads"
-
-
-def _name_different_goal(designs: Sequence[Design]) -> str:
-    first, *others = designs
-    for field, name in _REQUIREMENTS.items():
-        if any(getattr(other.goals, field) != getattr(first.goals, field) for other in others):
-            values = dict.fromkeys(_format_goal(design, field) for design in designs)
-            return f"The designs have different {name} ({' vs '.join(values)})"
-    return ""
-
-
-def _format_goal(design: Design, field: str) -> str:
-    value = design.goals.model_dump(mode="json")[field]
-    return "not set" if value in (None, []) else format_answer(value)
-
-
-def _get_workload(design: Design) -> object:
-    # Which node group an application runs on is part of the answer, not of the need.
-    return design.workload.model_dump(exclude={"applications": {"__all__": {"runs_on"}}})

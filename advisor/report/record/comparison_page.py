@@ -79,7 +79,7 @@ def render_comparison_page(table: ComparisonTable, warnings: Sequence[str] = ())
     """Return the page. ``warnings`` say what a reader must know about the inputs."""
     evaluations, count = table.comparison.evaluations, len(table.names)
     gaps = table.gaps
-    notes = (*table.sentences.values(), *table.notes, *dict.fromkeys((*warnings, *gaps)))
+    notes = (*table.notes, *dict.fromkeys((*warnings, *gaps)))
     about = f"A comparison of {count} designs, evaluated as of {evaluations[0].today}."
     if count > _MAX_COLUMNS_ON_PHONE:
         about += ' <span class="on-phone">Scroll the table sideways to see them all.</span>'
@@ -89,6 +89,7 @@ def render_comparison_page(table: ComparisonTable, warnings: Sequence[str] = ())
         f"<h1>{escape_html(table.headline)}</h1>",
         f'<p class="about">{about}</p>',
         *_render_rows(table, table.main_rows),
+        *_render_summaries(table),
         *render_block(ListBlock(notes)),
         *_render_side_by_side(table.titles, diagrams),
         "</main>",
@@ -96,6 +97,12 @@ def render_comparison_page(table: ComparisonTable, warnings: Sequence[str] = ())
     ]
     style = _STYLE + _LANDSCAPE if count <= _MAX_DIAGRAMS_IN_ROW else _STYLE
     return render_page(f"Comparison of {join_words(table.names)}", body, style)
+
+
+def _render_summaries(table: ComparisonTable) -> Iterator[str]:
+    for lead, remarks in table.summaries.values():
+        yield from render_block(Paragraph(lead))
+        yield from render_block(ListBlock(tuple(map(str, remarks))))
 
 
 def _render_rows(table: ComparisonTable, rows: Sequence[TableRow]) -> Iterator[str]:

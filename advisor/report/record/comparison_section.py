@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from advisor.compare import compare
 from advisor.evaluate import Evaluation
-from advisor.report.document import Block, Paragraph, TableBlock
+from advisor.report.document import Block, ListBlock, Paragraph, TableBlock
 from advisor.report.summary.comparison_table import ComparisonTable, Section
 from advisor.report.wording.gaps import describe_compared_gaps
 from advisor.rules import RuleBook
@@ -28,7 +28,10 @@ def build_comparison(
     table = ComparisonTable(compare(pair, rules), names)
     yield Paragraph(table.headline)
     yield _build_table(Section("Design", table.main_rows), names)
-    yield from map(Paragraph, (*table.sentences.values(), *table.reasons, *table.notes, *gaps))
+    for lead, remarks in table.summaries.values():
+        yield Paragraph(lead)
+        yield ListBlock(tuple(map(str, remarks)))
+    yield from map(Paragraph, (*table.reasons, *table.notes, *gaps))
     yield from (_build_table(section, names) for section in table.sections)
 
 

@@ -10,12 +10,14 @@ from typing import Final
 from advisor.actions.compare.clusters import ComparisonResult
 from advisor.cost.omissions import list_gaps
 from advisor.evaluate import Evaluation
+from advisor.inputs import STDIN, InputKind
 from advisor.model.markdown import escape_literal, escape_markdown, format_markdown_rows
 from advisor.plan.capacity.required_sizes import is_workload_assumed
 from advisor.report.cost.outlook import describe_undersizing
 from advisor.report.layout.columns import GAP
 from advisor.report.layout.screen import Cell, Row, Screen, Style, join_blocks
 from advisor.report.summary.comparison_costs import build_cost_row
+from advisor.report.summary.comparison_explanation import FIX, DesignSummary
 from advisor.report.summary.comparison_problems import list_real_transitions, name_rule
 from advisor.report.summary.comparison_rows import (
     TableRow,
@@ -36,29 +38,52 @@ _MIN_COLUMN_WIDTH: Final = 16
 _MARKDOWN_BAR_WIDTH: Final = 18
 
 
+def build_comparison_table(result: ComparisonResult) -> ComparisonTable:
+    """Return the table, with ``fix`` commands for the inputs that can be changed."""
+    arguments = [
+        ()
+        if each.input.kind is InputKind.PRESET or each.reference == STDIN
+        else (*each.arguments, *each.load_arguments)
+        for each in result.clusters
+    ]
+    rules = result.clusters[0].context.rules
+    return ComparisonTable(result.comparison, result.names, arguments, rules)
+
+
 def summarize_comparison(result: ComparisonResult, table: ComparisonTable, screen: Screen) -> str:
-    """Render the verdict, the main rows and a sentence for each design."""
+    """Render the verdict, the main rows and a summary of each design."""
     names, evaluations = table.names, result.comparison.evaluations
     major_gaps, minor_gaps = summarize_compared_gaps(names, evaluations, screen)
     warnings = [
+        *table.unprotected_workloads,
         *major_gaps,
         *describe_incomplete_prices(evaluations, names),
         *_describe_undersizing(result, names),
     ]
-    sentences = [
-        line for text in table.sentences.values() for line in screen.wrap(text, hanging="  ")
-    ]
-    notes = (
-        Cell(join_sentences(*table.notes, _suggest_workload(result))),
-        Cell(join_sentences(*_describe_transition_risks(table))),
+    notes: tuple[str | Cell, ...] = (
+        Cell(join_sentences(*table.shared_notes, _suggest_workload(result))),
+        *map(Cell, _describe_transition_risks(table)),
         join_sentences(*_list_hints(table, minor_gaps)),
     )
     return join_blocks(
         screen.wrap(table.headline, Style.BOLD),
-        format_section(Section("", table.main_rows), names, screen),
-        sentences + screen.wrap_each(warnings, Style.WARNING),
+        format_section(Section("", table.main_rows), names, screen)
+        + screen.format_notes(table.unlisted_settings),
+        *(_format_summary(summary, screen) for summary in table.summaries.values()),
+        screen.wrap_each(warnings, Style.WARNING),
         screen.format_notes(notes),
     )
+
+
+def _format_summary(summary: DesignSummary, screen: Screen) -> list[str]:
+    lines = screen.wrap(summary.lead)
+    for label, text, _ in summary.remarks:
+        padded = Cell(f"{label.text.rjust(summary.label_width)} ", label.style)
+        if label == FIX:  # a wrapped command could not be copied
+            lines.append(f"{GAP}{padded.text}{text}")
+        else:
+            lines += screen.wrap_after(padded, text, indent=GAP)
+    return lines
 
 
 def format_section(section: Section, names: Sequence[str], screen: Screen) -> list[str]:
@@ -131,8 +156,8 @@ def _list_hints(table: ComparisonTable, gaps: str) -> Iterator[str]:
 
 
 def render_comparison_markdown(result: ComparisonResult) -> str:
-    """Render the verdict, the main rows and the sentences as Markdown, and then all other rows."""
-    table = ComparisonTable(result.comparison, result.names)
+    """Render the verdict, the main rows and the summaries as Markdown, and then all other rows."""
+    table = build_comparison_table(result)
     notes = [
         *table.notes,
         *table.gaps,
@@ -144,11 +169,16 @@ def render_comparison_markdown(result: ComparisonResult) -> str:
     return join_blocks(
         [f"**{escape_literal(table.headline)}**"],
         _format_markdown_section(Section("", table.main_rows), table.titles),
-        [f"- {escape_literal(text)}" for text in table.sentences.values()],
+        *map(_format_markdown_summary, table.summaries.values()),
         *([escape_markdown(note)] for note in notes),
         *(_format_markdown_section(section, table.titles) for section in table.sections),
         *([escape_literal(text)] for text in table.reasons),
     )
+
+
+def _format_markdown_summary(summary: DesignSummary) -> list[str]:
+    lead, *remarks = map(escape_literal, summary.list_paragraphs())
+    return [f"- {lead}", *(f"  - {text}" for text in remarks)]
 
 
 def _format_markdown_section(section: Section, titles: Sequence[str]) -> list[str]:

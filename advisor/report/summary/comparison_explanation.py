@@ -1,4 +1,4 @@
-"""The explanation of a comparison in words: a sentence for each design, and its long form."""
+"""The explanation of each design in a comparison: the causes of its price, its gains and risks."""
 
 from __future__ import annotations
 
@@ -6,293 +6,180 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
 from advisor.compare.explanation import Explanation, explain_differences
-from advisor.compare.risks import Risks, find_risks
-from advisor.cost_causes.part_causes import ExplainedPart
-from advisor.cost_causes.wording import describe_cause_as_clause, describe_causes
+from advisor.cost_causes.wording import describe_causes
 from advisor.evaluate import Evaluation
 from advisor.model.text import printable
-from advisor.recommend import Verdict
-from advisor.recommend.ranking.price_split import describe_eks_extras, describe_split_between
+from advisor.recommend.difference import Difference
+from advisor.report.layout.screen import Cell, Style
+from advisor.report.summary.comparison_problems import name_rule
+from advisor.report.summary.comparison_risks import (
+    count_other_failures,
+    describe_gains,
+    describe_risks,
+)
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
 from advisor.report.summary.trade_offs import describe_cost_change
-from advisor.report.wording.outages import name_event
-from advisor.report.wording.scenario_outcomes import (
-    explain_change_with_cause,
-    explain_changes,
-    name_times,
-)
-from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult
-from advisor.text import (
-    capitalize_first,
-    format_count,
-    format_dollar_change,
-    join_words,
-    lower_first_word,
-)
+from advisor.rules import Finding, Severity
+from advisor.rules.rule import PLACEHOLDER_RULES
+from advisor.text import format_count, format_dollar_change, join_words
 
-_MAX_COMPONENTS: Final = 3
-_MAX_REASON_LENGTH: Final = 1_000
-_MAJORITY: Final = 0.5
+GAIN: Final = Cell("Gain:", Style.GOOD)
+RISK: Final = Cell("Risk:", Style.WARNING)
+FIX: Final = Cell("Fix:")
+_ERROR: Final = Cell("Error:", Style.BAD)
+_WARNING: Final = Cell("Warning:", Style.WARNING)
+_MAX_MAIN_REMARKS: Final = 2
+"""Of the gains, of the risks, and of the causes of one part."""
+_MAX_WARNINGS: Final = 3
 
 
-class CauseText(NamedTuple):
-    """Why one part of the cost differs."""
+class Remark(NamedTuple):
+    """A line of an explanation. Its label is an amount, or a word such as ``Risk:``."""
 
-    heading: str
-    """The part and its difference, as in the table: ``Worker nodes (+$1,542)``."""
-    reason: str
+    label: Cell
+    text: str
+    is_minor: bool = False
+    """Whether the default view leaves it out."""
 
     def __str__(self) -> str:
-        return f"{self.heading}: {self.reason}"
+        return f"{self.label.text} {self.text}"
 
 
-class ExplanationText(NamedTuple):
-    """An explanation, and its sentences in reading order."""
+class DesignSummary(NamedTuple):
+    """A sentence about a design, and the remarks below it."""
 
-    explanation: Explanation
     lead: str
-    causes: tuple[CauseText, ...]
-    risks: str
-    """Empty if neither design is known to be cheaper, and no risks differ."""
+    remarks: tuple[Remark, ...]
+
+    @property
+    def label_width(self) -> int:
+        """The length of the longest label."""
+        return max((len(remark.label.text) for remark in self.remarks), default=0)
 
     def list_paragraphs(self) -> list[str]:
-        """Return the lead, each cause and the risks."""
-        return [self.lead, *map(str, self.causes), *filter(None, [self.risks])]
+        """Return the lead and each remark."""
+        return [self.lead, *map(str, self.remarks)]
 
 
-def describe_explanations(
-    evaluations: Sequence[Evaluation],
-    names: Sequence[str],
-    verdict: Verdict,
-    *,
-    has_amount: bool = False,
-) -> list[ExplanationText]:
-    """Say for each design after the first why its cost differs, and what the cheaper one risks.
+def summarize_design(explanation: Explanation, name: str, baseline: str) -> DesignSummary:
+    """Say why a design costs more or less than the baseline, and what that gains or risks."""
+    difference = explanation.difference
+    lead = f"{name} {describe_cost_change(difference.before, difference.after, than=baseline)}."
+    remarks = (
+        *_iter_price_remarks(difference, name, baseline),
+        *_iter_trade_offs(explanation, name, baseline),
+        *iter_problem_remarks(difference.new_problems),
+    )
+    return DesignSummary(lead, remarks)
 
-    With ``has_amount``, the reader has already seen each difference in cost.
-    """
+
+def _iter_price_remarks(difference: Difference, name: str, baseline: str) -> Iterator[Remark]:
+    change, parts = difference.cost_change, difference.price_parts
+    for part in parts:
+        amount = Cell(format_dollar_change(part.dollars))
+        main, minor = part.causes[:_MAX_MAIN_REMARKS], part.causes[_MAX_MAIN_REMARKS:]
+        yield Remark(amount, f"{part.label}: {describe_causes(main, name, baseline, name)}")
+        if minor:
+            text = f"{part.label}: {describe_causes(minor, name, baseline)}"
+            yield Remark(Cell("Also:"), text, is_minor=True)
+    if parts and (rest := change.whole_dollars - sum(part.dollars for part in parts)):
+        yield Remark(Cell(format_dollar_change(rest)), "Everything else.")
+    if change.usd is None and difference.before.bill.omits_same_items(difference.after.bill):
+        for label, charges in (("+usage", change.added), ("-usage", change.removed)):
+            if charges:
+                yield Remark(Cell(label), f"Not priced: {join_words(charges)}.")
+
+
+def _iter_trade_offs(explanation: Explanation, name: str, baseline: str) -> Iterator[Remark]:
+    """Lead with the risks, unless the gains weigh more."""
+    difference, dollars = explanation.difference, explanation.dollars
+    gains = describe_gains(explanation, name, baseline)
+    risks = describe_risks(explanation, baseline)
+    if avoided := _list_real_rules(Difference(difference.after, difference.before)):
+        gains.append(f"It avoids {format_count(len(avoided), 'problem')} of {baseline}.")
+    doubt = ", as far as their outcomes are known" if explanation.risks.unknown else ""
+    if dollars > 0 and not (gains or explanation.gains.undecided):
+        gains = [f"None in the failure scenarios{doubt}."]
+    if dollars < 0 and not (risks or _list_real_rules(difference)):
+        risks = [f"None in the failure scenarios{doubt}."]
+    sides = [(RISK, risks), (GAIN, gains)]
+    is_gain_first = explanation.gains.weight > explanation.risks.weight
+    for label, texts in reversed(sides) if is_gain_first else sides:
+        for position, text in enumerate(texts):
+            yield Remark(label, text, is_minor=position >= _MAX_MAIN_REMARKS)
+    others = zip((RISK, GAIN), count_other_failures(explanation), strict=True)
+    yield from (Remark(label, text, is_minor=True) for label, text in others if text)
+
+
+def _list_real_rules(difference: Difference) -> list[str]:
+    """A placeholder says nothing about the architecture."""
+    return sorted({each.rule for each in difference.new_problems} - PLACEHOLDER_RULES)
+
+
+def iter_problem_remarks(problems: Sequence[Finding]) -> Iterator[Remark]:
+    """Name every error and the first warnings, and count the other warnings."""
+    errors = [each for each in problems if each.severity is Severity.ERROR]
+    warnings = [each for each in problems if each not in errors]
+    real = [each for each in warnings if each.rule not in PLACEHOLDER_RULES]
+    named = [name_rule(each) for each in real[: 1 if errors else _MAX_WARNINGS]]
+    rest = len(warnings) - len(named)
+    if named and rest:
+        named[-1] += f", and {format_count(rest, 'more warning')}"
+    elif rest:
+        rules = ", ".join(each.rule for each in warnings)
+        named = [f"{format_count(rest, 'placeholder')} to fill in ({rules})"]
+    yield from (Remark(_ERROR, f"{name_rule(each)}.") for each in errors)
+    yield from (Remark(_WARNING, f"{text}.") for text in named)
+
+
+def summarize_baseline(problems: Sequence[Finding], name: str, others: str) -> DesignSummary:
+    """Name the ``problems`` of the baseline that other designs avoid."""
+    lead = f"{name} has findings that {others} does not have."
+    return DesignSummary(lead, tuple(iter_problem_remarks(problems)))
+
+
+def serialize_explanations(
+    evaluations: Sequence[Evaluation], names: Sequence[str]
+) -> list[dict[str, Any]]:
+    """Explain each design against the first, for JSON. Amounts are strings to keep them exact."""
     names = [printable(name, MAX_VALUE_LENGTH) for name in names]
-    # The verdict on two designs ends with their difference in cost.
-    is_in_verdict = verdict.winner is not None and len(names) == 2
-    texts = []
-    for each in explain_differences(evaluations):
-        first, name = names[0], names[each.position]
-        if (has_amount or is_in_verdict) and each.usd and each.parts:
-            reasons = "The main reasons" if each.parts[1:] else "The main reason"
-            lead = f"{reasons} why {name} costs {'more' if each.usd > 0 else 'less'} than {first}:"
-        elif has_amount:
-            lead = f"Where the costs of {name} and {first} differ:"
-        else:
-            change = describe_cost_change(evaluations[0], evaluations[each.position])
-            lead = f"Compared with {first}, {name} {change}."
-        causes = tuple(_describe_part(part, name, first) for part in each.parts)
-        risks = _describe_risks(each, evaluations, names)
-        texts.append(ExplanationText(each, lead, causes, risks))
-    return texts
+    return [
+        _serialize_explanation(each, names[each.position], names[0])
+        for each in explain_differences(evaluations)
+    ]
 
 
-def summarize_design(
-    design: Evaluation, name: str, baseline: Evaluation, baseline_name: str
-) -> str:
-    """Say what ``design`` costs against ``baseline``, and its main gain or risk."""
-    sentences = [_describe_cost_and_effect(design, name, baseline, baseline_name)]
-    if split := describe_split_between(baseline, design):
-        sentences.append(f"The difference is {split}.")
-    if extras := describe_eks_extras(baseline, design):
-        sentences.append(f"{capitalize_first(extras)}.")
-    return " ".join(sentences)
-
-
-def _describe_cost_and_effect(
-    design: Evaluation, name: str, baseline: Evaluation, baseline_name: str
-) -> str:
-    cost = f"{name} {describe_cost_change(baseline, design)}"
-    explanations = explain_differences([baseline, design])
-    if not explanations:  # siblings are no alternatives
-        return f"{cost}."
-    (explanation,) = explanations
-    if explanation.cheaper != 0:
-        if risk := _name_main_risk(explanation.risks[1], baseline, baseline_name):
-            return f"{cost}, {'but' if explanation.cheaper else 'and'} {risk}"
-    elif explanation.costlier_outages:
-        return f"{cost}, and {_describe_effect(explanation.costlier_outages[0], baseline)}"
-    for result in _rank_failures(find_risks(baseline, design), design):
-        gain = design.scenarios[result.scenario.id]
-        change = ScenarioChange(result, gain)
-        if change.differs and change.better:
-            return f"{cost}, and {_describe_effect(gain, baseline)}"
-    if not (explanation.usd and explanation.parts):
-        return f"{cost}."
-    part = explanation.parts[0]
-    cause = describe_cause_as_clause(part.causes[0], name, baseline_name)
-    if part.usd / explanation.usd > _MAJORITY:
-        return f"{cost}: {cause}."
-    return f"{cost}, in part because {cause}."
-
-
-def _name_main_risk(risks: Risks, rival: Evaluation, rival_name: str) -> str:
-    """Return the end of a sentence; empty if there is no risk."""
-    if risks.worse:
-        return _describe_effect(_rank_failures(risks, rival)[0], rival)
-    if risks.undecided:
-        return f"it may do worse {_name_or_count(risks.undecided, 'failure scenario')}."
-    return lower_first_word(next(_iter_other_risks(risks, "It", rival_name), ""))
-
-
-def _describe_effect(result: ScenarioResult, rival: Evaluation) -> str:
-    (text,) = explain_changes([ScenarioChange(rival.scenarios[result.scenario.id], result)], "its")
-    return text
-
-
-def list_reasons(
-    evaluations: Sequence[Evaluation], names: Sequence[str], verdict: Verdict
-) -> list[str]:
-    """Explain each design against the verdict's baseline, whose own risks are named once."""
-    order = sorted(range(len(names)), key=lambda position: position != verdict.baseline)
-    evaluations, names = [evaluations[at] for at in order], [names[at] for at in order]
-    paragraphs = [] if verdict.winner is None else [printable(verdict.reason, _MAX_REASON_LENGTH)]
-    has_baseline_risks = False
-    for text in describe_explanations(evaluations, names, verdict, has_amount=True):
-        explanation = text.explanation
-        if has_baseline_risks:
-            own = {at: risks for at, risks in explanation.risks.items() if at != 0}
-            explanation = explanation._replace(risks=own)
-        has_baseline_risks |= 0 in explanation.risks
-        if text.causes:
-            paragraphs.append(" ".join((text.lead, *map(str, text.causes))))
-        if risks := _describe_risks(explanation, evaluations, names):
-            paragraphs.append(risks)
-    return paragraphs
-
-
-def _describe_part(part: ExplainedPart, name: str, baseline: str) -> CauseText:
-    reason = describe_causes(part.causes, name, baseline)
-    return CauseText(f"{part.label} ({format_dollar_change(part.dollars)})", reason)
-
-
-def _describe_risks(
-    explanation: Explanation, evaluations: Sequence[Evaluation], names: Sequence[str]
-) -> str:
-    paragraphs = []
-    # If each design does worse somewhere, the details are left to the table.
-    is_brief = sum(bool(risks.worse) for risks in explanation.risks.values()) > 1
-    for position, risks in explanation.risks.items():
-        other = explanation.position if position == 0 else 0
-        name, rival = names[position], names[other]
-        if is_brief:
-            failures = [f"It does worse {_name_or_count(risks.worse, 'failure scenario')}."]
-            if risks.lost_backups or risks.lacks_backup_copies:
-                failures.append("It keeps fewer backups.")
-            brief = risks._replace(
-                problems=(), own_components=(), lost_backups=(), lacks_backup_copies=False
-            )
-            others = _iter_other_risks(brief, name, rival)
-        else:
-            failures = list(_iter_failure_risks(risks, name, evaluations[other]))
-            others = _iter_other_risks(risks, name, rival)
-        sentences = " ".join((*failures, *others))
-        if explanation.cheaper is None:
-            paragraphs += [f"Risks of {name}: {sentences}"] if sentences else []
-        elif sentences:
-            paragraphs.append(f"Risks of the cheaper design, {name}: {sentences}")
-        else:
-            paragraphs.append(
-                f"The cheaper design, {name}, survives every failure scenario that {rival} does."
-            )
-            paragraphs += _iter_shared_unknowns(risks.unknown)
-        for outage in explanation.costlier_outages[:1]:
-            change = ScenarioChange(evaluations[position].scenarios[outage.scenario.id], outage)
-            paragraphs.append(
-                explain_change_with_cause(change, f"Although {rival} costs more, its")
-            )
-    return " ".join(paragraphs)
-
-
-def _iter_shared_unknowns(results: Sequence[ScenarioResult]) -> Iterator[str]:
-    if len(results) == 1:
-        (result,) = results
-        subject = "API" if result.api.outcome is Outcome.UNKNOWN else "workloads"
-        effect = "its effect"
-        if result.api.outcome is not result.workloads.outcome:
-            effect += f" on the {subject}"
-        event = capitalize_first(name_event(result.scenario.id))
-        yield f"{event} is not compared, because {effect} is unknown in both."
-    elif results:
-        yield f"{len(results)} scenarios are not compared, because their effect is unknown in both."
-
-
-def _rank_failures(risks: Risks, rival: Evaluation) -> list[ScenarioResult]:
-    required = {result.scenario.id for result in rival.scenarios.required}
-    return sorted(risks.worse, key=lambda r: (-r.outcome.rank, r.scenario.id not in required))
-
-
-def _iter_failure_risks(risks: Risks, name: str, rival: Evaluation) -> Iterator[str]:
-    """Explain the worst failure, a required one first. The table has the others."""
-    ranked = _rank_failures(risks, rival)
-    for worst in ranked[:1]:
-        change = ScenarioChange(rival.scenarios[worst.scenario.id], worst)
-        yield explain_change_with_cause(change, "Its")
-    if others := ranked[1:]:
-        yield f"{name} also does worse {_name_or_count(others, 'other failure scenario')}."
-    if risks.undecided:
-        subject = name if ranked else "It"
-        yield f"{subject} may do worse {_name_or_count(risks.undecided, 'failure scenario')}."
-
-
-def _name_or_count(results: Sequence[ScenarioResult], noun: str) -> str:
-    if results[1:]:
-        return f"in {format_count(len(results), noun)}"
-    return name_times([results[0].scenario])
-
-
-def _iter_other_risks(risks: Risks, name: str, rival: str) -> Iterator[str]:
-    if risks.has_more_spot:
-        yield "Its Spot nodes can be reclaimed at 2 minutes' notice."
-    if years := risks.commitment_years:
-        yield f"Its {years}-year commitment is charged for the whole term, even if it is not used."
-    if risks.lost_backups:
-        copies = ", with copies in another Region" if risks.lacks_backup_copies else ""
-        yield f"Only {rival} backs up its {join_words(risks.lost_backups)}{copies}."
-    elif risks.lacks_backup_copies:
-        yield f"Only {rival} copies its backups to another Region."
-    if risks.lost_capabilities:
-        yield f"Unlike in {rival}, {join_words(risks.lost_capabilities)}."
-    if risks.problems:
-        problems = format_count(len(risks.problems), "problem")
-        yield f"{name} has {problems} that {rival} does not have."
-    if components := list(risks.own_components):
-        if components[_MAX_COMPONENTS:]:
-            others = components[_MAX_COMPONENTS - 1 :]
-            components[-len(others) :] = [format_count(len(others), "other component")]
-        yield f"Your team must also manage its {join_words(components)}."
-
-
-def serialize_explanation(text: ExplanationText) -> dict[str, Any]:
-    """Return an explanation for JSON. Amounts are strings to keep them exact."""
-    explanation = text.explanation
+def _serialize_explanation(explanation: Explanation, name: str, first: str) -> dict[str, Any]:
+    position, difference, risks, gains = explanation
+    reverse = Difference(difference.after, difference.before)
+    cheaper = None if not explanation.dollars else position if explanation.dollars < 0 else 0
+    text = summarize_design(explanation, name, first).list_paragraphs()
+    if reverse.new_problems:
+        text += summarize_baseline(reverse.new_problems, first, name).list_paragraphs()
     return {
         "from": 0,
-        "to": explanation.position,
+        "to": position,
         "monthly_usd": None if explanation.usd is None else str(explanation.usd),
-        "cheaper": explanation.cheaper,
+        "cheaper": cheaper,
         "parts": [
             {
                 "part": part.label,
                 "monthly_usd": str(part.usd),
                 "causes": [cause.kind for cause in part.causes],
             }
-            for part in explanation.parts
+            for part in difference.price_parts
         ],
         "risks": [
             {
-                "design": position,
-                "worse_scenarios": [result.scenario.id.value for result in risks.worse],
+                "design": at,
+                "worse_scenarios": [each.scenario.id.value for each in own.worse],
                 "unknown_scenarios": [
-                    result.scenario.id.value for result in (*risks.undecided, *risks.unknown)
+                    result.scenario.id.value for result in (*own.undecided, *own.unknown)
                 ],
-                "problems": list(risks.problems),
+                "problems": _list_real_rules(change),
             }
-            for position, risks in explanation.risks.items()
+            for at, own, change in ((position, risks, difference), (0, gains, reverse))
+            if cheaper in (at, None)
         ],
-        "text": text.list_paragraphs(),
+        "text": text,
     }

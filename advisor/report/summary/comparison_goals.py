@@ -42,9 +42,20 @@ def build_goal_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
     return rows
 
 
+def merge_goal_row(goal: TableRow, answer: TableRow) -> TableRow:
+    """Return one row for the answer that sets a goal, and for whether the goal is met."""
+    cells = (
+        value
+        if result.text == NOT_APPLICABLE
+        else Cell(f"{value.text}: {result.text}", result.style)
+        for value, result in zip(answer.cells, goal.cells, strict=True)
+    )
+    return answer._replace(cells=tuple(cells), details=goal.details)
+
+
 def _build_failure_row(evaluations: Sequence[Evaluation], scenario: ScenarioId) -> TableRow:
     results = [each.scenarios[scenario] for each in evaluations]
-    row = build_scenario_row(results, is_required=False)
+    row = build_scenario_row(evaluations, scenario, is_required=False)
     cells = tuple(
         _describe_failure(result, outcome, is_required=result in each.scenarios.required)
         for result, outcome, each in zip(results, row.cells, evaluations, strict=True)
@@ -58,7 +69,8 @@ def _describe_failure(result: ScenarioResult, outcome: Cell, *, is_required: boo
     if not is_required or result.met == result.survived:
         return Cell("survives", Style.GOOD) if result.survived else outcome
     if result.met:
-        return outcome._replace(text=f"{outcome.text} (goal met)")
+        verdict = "not met" if result.unprotected else "met"  # as `propose` says
+        return outcome._replace(text=f"{outcome.text} (goal {verdict})")
     if result.is_undecided:
         return _VERDICTS[None]
     return Cell("too few spare nodes", Style.WARNING)

@@ -8,12 +8,12 @@ from typing import Final
 
 from advisor.actions.problem_order import ProblemKind, rank_problems
 from advisor.compare import Comparison, DesignTransition
+from advisor.compare.explanation import list_problems_against
 from advisor.evaluate import Evaluation
 from advisor.model.design import cluster_exists
 from advisor.model.text import printable
 from advisor.report.layout.screen import Cell, Style
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH, NOT_APPLICABLE, TableRow
-from advisor.report.summary.trade_offs import list_own_problems
 from advisor.rules import Finding, Severity
 from advisor.text import format_count
 
@@ -50,7 +50,7 @@ def build_problem_count_row(evaluations: Sequence[Evaluation]) -> TableRow:
 
 def build_problem_rows(evaluations: Sequence[Evaluation]) -> list[TableRow]:
     """Return a row for each error and warning that only some of the designs have."""
-    return _build_rule_rows([list_own_problems(each, evaluations) for each in evaluations])
+    return _build_rule_rows([list_problems_against(each, evaluations) for each in evaluations])
 
 
 def list_real_transitions(comparison: Comparison) -> Sequence[DesignTransition]:

@@ -106,19 +106,25 @@ def build_scenario_rows(
     """Return a row per failure scenario whose outcome differs, apart from the ``omitted`` ones."""
     required = {result.scenario.id for e in evaluations for result in e.scenarios.required}
     return [
-        build_scenario_row(results, is_required=results[0].scenario.id in required)
+        build_scenario_row(
+            evaluations, results[0].scenario.id, is_required=results[0].scenario.id in required
+        )
         for results in find_scenario_differences(evaluations)
         if results[0].scenario.id not in omitted
     ]
 
 
-def build_scenario_row(results: Sequence[ScenarioResult], *, is_required: bool) -> TableRow:
+def build_scenario_row(
+    evaluations: Sequence[Evaluation], scenario: ScenarioId, *, is_required: bool
+) -> TableRow:
     """Return the row of one scenario, with its causes as details."""
+    results = [each.scenarios[scenario] for each in evaluations]
     title = name_failure(results[0].scenario)
     return TableRow(
         f"{title} (required)" if is_required else title,
         tuple(
-            Cell(describe_outcome(result), _OUTCOME_STYLES[result.outcome]) for result in results
+            Cell(describe_outcome(result, each.scenarios), _OUTCOME_STYLES[result.outcome])
+            for result, each in zip(results, evaluations, strict=True)
         ),
         _describe_causes(results),
     )

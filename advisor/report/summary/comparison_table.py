@@ -2,17 +2,32 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Sequence
 from functools import cached_property
 from typing import Final, NamedTuple
 
 from advisor.compare import Comparison, sum_siblings
+from advisor.compare.explanation import explain_differences, list_problems_against
 from advisor.model.text import printable
 from advisor.recommend import choose_design
+from advisor.recommend.ranking.price_split import describe_eks_extras
+from advisor.recommend.ranking.shared_needs import share_goals
+from advisor.report.changes.difference import format_fix_command
 from advisor.report.summary.comparison_costs import build_cost_rows, build_total_rows
-from advisor.report.summary.comparison_decisions import build_decision_rows
-from advisor.report.summary.comparison_explanation import list_reasons, summarize_design
-from advisor.report.summary.comparison_goals import build_goal_rows, list_goal_scenarios
+from advisor.report.summary.comparison_decisions import build_decision_rows, name_vital_settings
+from advisor.report.summary.comparison_explanation import (
+    FIX,
+    DesignSummary,
+    Remark,
+    summarize_baseline,
+    summarize_design,
+)
+from advisor.report.summary.comparison_goals import (
+    build_goal_rows,
+    list_goal_scenarios,
+    merge_goal_row,
+)
 from advisor.report.summary.comparison_problems import (
     build_problem_count_row,
     build_problem_rows,
@@ -27,8 +42,11 @@ from advisor.report.summary.comparison_rows import (
     build_tolerance_rows,
 )
 from advisor.report.wording.gaps import describe_compared_gaps
+from advisor.report.wording.scenarios import describe_unprotected
 from advisor.report.wording.siblings import describe_combined_cost
 from advisor.report.wording.totals import describe_exclusions, describe_totals, name_exclusions
+from advisor.rules import Finding, RuleBook
+from advisor.text import capitalize_first
 
 ANSWERS: Final = "Other answers"
 CONSEQUENCES: Final = "Derived settings"
@@ -38,8 +56,6 @@ COST: Final = "Monthly cost"
 TRANSITIONS: Final = "Changing a running cluster"
 SAME_DECISIONS: Final = "The design decisions are the same."
 
-_MAX_ANSWER_ROWS: Final = 6
-"""Other answers follow the main ones until there are this many. Main answers are never left out."""
 _MAX_REASON_LENGTH: Final = 1_000
 
 
@@ -51,20 +67,27 @@ class Section(NamedTuple):
 
 
 class ComparisonTable:
-    """A verdict, the main rows and a sentence for each design. ``sections`` has the other rows."""
+    """A verdict, the main rows and a summary of each design. ``sections`` has the other rows."""
 
-    def __init__(self, comparison: Comparison, names: Sequence[str]) -> None:
+    def __init__(
+        self,
+        comparison: Comparison,
+        names: Sequence[str],
+        arguments: Sequence[Sequence[str]] = (),
+        rules: RuleBook | None = None,
+    ) -> None:
+        """``arguments`` load each design in ``fix``. They are empty if it cannot be fixed so."""
+        self._arguments, self._rules = dict(enumerate(arguments)), rules
         self.comparison = comparison
         self._evaluations = comparison.evaluations
         self.names = tuple(printable(name, MAX_VALUE_LENGTH) for name in names)
         self.verdict = choose_design(self._evaluations, self.names)
         self.baseline = self.verdict.baseline
         """The position of the design that differences count from."""
-        self._main_answers, self._answers, self._consequences = build_decision_rows(comparison)
-        # Designs that differ only in a minor setting must still show that setting.
-        minor = self._answers if self._main_answers or self._answers else self._consequences
-        while minor and len(self._main_answers) < _MAX_ANSWER_ROWS:
-            self._main_answers.append(minor.pop(0))
+        self._goals = build_goal_rows(share_goals(self._evaluations))
+        self._main_answers, self._answers, self._consequences, self._vital = build_decision_rows(
+            comparison, [row.label for row in self._goals]
+        )
 
     @property
     def headline(self) -> str:
@@ -85,29 +108,73 @@ class ComparisonTable:
     @cached_property
     def main_rows(self) -> list[TableRow]:
         """The totals, the goals and the answers that differ."""
-        rows = [*build_total_rows(self._evaluations), *build_goal_rows(self._evaluations)]
-        rows += build_tolerance_rows(self._evaluations)
-        if has_errors(self._evaluations):
-            rows.append(build_problem_count_row(self._evaluations))
-        return rows + self._main_answers
+        evaluations, answers = self._evaluations, list(self._main_answers)
+        rows = build_total_rows(evaluations)
+        for goal in self._goals:
+            answer = next((each for each in answers if each.label == goal.label), None)
+            rows.append(goal if answer is None else merge_goal_row(goal, answer))
+            answers = [each for each in answers if each is not answer]
+        rows += build_tolerance_rows(evaluations)
+        if self._counts_problems_first:
+            rows.append(build_problem_count_row(evaluations))
+        return rows + answers
+
+    @property
+    def _counts_problems_first(self) -> bool:
+        return has_errors(self._evaluations) or not self._full_summaries
 
     @cached_property
-    def sentences(self) -> dict[int, str]:
-        """By position, how each design differs from the baseline. Siblings have no sentences."""
-        if sum_siblings(self._evaluations):
-            return {}
-        baseline, baseline_name = self._evaluations[self.baseline], self.names[self.baseline]
-        lead = f"Compared with {baseline_name}, " if self.verdict.winner is None else ""
+    def summaries(self) -> dict[int, DesignSummary]:
+        """By position, how each design differs from the baseline, and then the baseline's problems.
+
+        Siblings have no summaries.
+        """
         return {
-            position: lead + summarize_design(evaluation, name, baseline, baseline_name)
-            for position, (evaluation, name) in enumerate(
-                zip(self._evaluations, self.names, strict=True)
-            )
-            if position != self.baseline
+            position: DesignSummary(lead, tuple(each for each in remarks if not each.is_minor))
+            for position, (lead, remarks) in self._full_summaries.items()
         }
+
+    @cached_property
+    def _full_summaries(self) -> dict[int, DesignSummary]:
+        summaries, name = {}, self.names[self.baseline]
+        for each in explain_differences(self._evaluations, self.baseline):
+            summary = summarize_design(each, self.names[each.position], name)
+            problems = each.difference.new_problems
+            summaries[each.position] = self._add_fix(summary, each.position, problems)
+        own = list_problems_against(self._evaluations[self.baseline], self._evaluations)
+        if summaries and own:
+            others = self.names[1 - self.baseline] if len(self.names) == 2 else "another design"
+            summary = summarize_baseline(own, name, others)
+            summaries[self.baseline] = self._add_fix(summary, self.baseline, own)
+        return summaries
+
+    def _add_fix(
+        self, summary: DesignSummary, position: int, problems: Sequence[Finding]
+    ) -> DesignSummary:
+        reference, *options = self._arguments.get(position) or ("",)
+        if not (command := reference and format_fix_command(problems, self._rules, reference)):
+            return summary
+        fix = Remark(FIX, " ".join([command, *map(shlex.quote, options)]))
+        return summary._replace(remarks=(*summary.remarks, fix))
 
     @property
     def notes(self) -> list[str]:
+        """The paragraphs below the summaries."""
+        return [*self.unlisted_settings, *self.unprotected_workloads, *self.shared_notes]
+
+    @property
+    def unlisted_settings(self) -> list[str]:
+        """The differences in access, backups and nodes that have no main row."""
+        return name_vital_settings(self._vital)
+
+    @property
+    def unprotected_workloads(self) -> list[str]:
+        """Why some workloads fail in an AZ outage whatever the design is."""
+        texts = (describe_unprotected(each.scenarios) for each in self._evaluations)
+        return [*filter(None, [max(texts, key=len)])]
+
+    @property
+    def shared_notes(self) -> list[str]:
         """What holds for all designs."""
         notes = []
         if combined := sum_siblings(self._evaluations):
@@ -117,7 +184,14 @@ class ComparisonTable:
         first, *others = {name_exclusions(each.bill) for each in self._evaluations}
         if first and not others:
             notes.append(f"The totals exclude {first}.")
-        return notes
+        return [*notes, *filter(None, [self._describe_eks_extras()])]
+
+    def _describe_eks_extras(self) -> str:
+        managed = [e for e in self._evaluations if e.design.control_plane.managed]
+        others = [e for e in self._evaluations if not e.design.control_plane.managed]
+        extras = describe_eks_extras(managed[0], others[0]) if managed and others else ""
+        owner = f", as in {self.names[self._evaluations.index(managed[0])]}" if managed[1:] else ""
+        return extras and f"{capitalize_first(extras)}{owner}."
 
     @property
     def caveats(self) -> list[str]:
@@ -136,7 +210,7 @@ class ComparisonTable:
         """The rows after the main ones, without empty sections."""
         evaluations = self._evaluations
         problems = build_problem_rows(evaluations)
-        if not has_errors(evaluations):
+        if not self._counts_problems_first:
             problems.insert(0, build_problem_count_row(evaluations))
         sections = (
             Section(ANSWERS, self._answers),
@@ -155,5 +229,10 @@ class ComparisonTable:
 
     @cached_property
     def reasons(self) -> list[str]:
-        """The long form of the verdict and the sentences: why costs differ, and what is risked."""
-        return list_reasons(self._evaluations, self.names, self.verdict)
+        """The long form of the verdict, and the remarks that ``summaries`` leave out."""
+        verdict = self.verdict
+        texts = [] if verdict.winner is None else [printable(verdict.reason, _MAX_REASON_LENGTH)]
+        for position, summary in self._full_summaries.items():
+            if minor := [str(each) for each in summary.remarks if each.is_minor]:
+                texts.append(" ".join([f"More on {self.names[position]}.", *minor]))
+        return texts

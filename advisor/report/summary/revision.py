@@ -341,8 +341,9 @@ def _build_figures(change: ClusterChange) -> tuple[Row, list[Row]]:
     """Return the table of cost and scenarios. A new cluster shows its required scenarios."""
     rows = build_outcome_rows(change.evaluations)
     if change.before is None and change.after is not None:
-        required = change.after.cluster.evaluation.scenarios.required
-        scenarios = (build_scenario_row([result], is_required=True) for result in required)
+        added = change.after.cluster.evaluation
+        required = (result.scenario.id for result in added.scenarios.required)
+        scenarios = (build_scenario_row([added], each, is_required=True) for each in required)
         rows += [(row.label, *row.cells) for row in scenarios]
     return ("", *_name_sides(change)), rows
 

@@ -6,53 +6,53 @@ from collections.abc import Sequence
 from decimal import Decimal
 from typing import Final
 
+from advisor.durations import format_duration
 from advisor.evaluate import Evaluation
-from advisor.model.text import printable
+from advisor.plan.pods.applications import CLUSTER_DNS
 from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.report.wording.scenario_outcomes import explain_changes
 from advisor.report.wording.scenarios import name_failure, qualify_change
 from advisor.report.wording.totals import explain_unknown_difference
-from advisor.rules import Finding, Severity
-from advisor.rules.rule import PLACEHOLDER_RULES
-from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult, list_differences
+from advisor.scenarios import (
+    Outcome,
+    ScenarioChange,
+    ScenarioResult,
+    ScenarioResults,
+    list_differences,
+)
 from advisor.text import format_count, format_whole_dollars, join_words
 
 _MAX_NAMED: Final = 3
 
 
-def describe_outcome(result: ScenarioResult) -> str:
-    """Return ``unaffected``, ``API down`` or ``workloads degraded, API down``."""
+def describe_outcome(result: ScenarioResult, results: ScenarioResults) -> str:
+    """Return ``unaffected``, ``workloads degraded, API down`` or ``2 of 5 workloads down``."""
     workloads, api = result.workloads.outcome, result.api.outcome
     if result.survived:
         return Outcome.UNAFFECTED.value
-    subject = "workloads"
-    if result.unprotected and result.protectable.outcome is Outcome.UNAFFECTED:
-        names = result.unprotected
-        subject = (
-            f"only {format_count(len(names), 'workload') if names[1:] else printable(names[0])}"
+    parts = [("workloads", workloads), ("API", api)]
+    if result.protectable.outcome.rank < workloads.rank and (own := _count_failed(result, results)):
+        return ", ".join(
+            [own, *_name_affected([("cluster", result.protectable.outcome), parts[1]])]
         )
-    if workloads is api:
-        return f"{subject} and API {api}"
-    parts = ((subject, workloads), ("API", api))
-    return ", ".join(
-        f"{name} {outcome}" for name, outcome in parts if outcome is not Outcome.UNAFFECTED
-    )
+    return f"workloads and API {api}" if workloads is api else ", ".join(_name_affected(parts))
 
 
-def list_own_problems(evaluation: Evaluation, others: Sequence[Evaluation]) -> list[Finding]:
-    """Return the errors and warnings of ``evaluation`` that one of ``others`` does not have.
+def _name_affected(parts: Sequence[tuple[str, Outcome]]) -> list[str]:
+    return [f"{name} {outcome}" for name, outcome in parts if outcome is not Outcome.UNAFFECTED]
 
-    Placeholders are left out, because they say nothing about the architecture.
-    """
-    fired = [{finding.rule for finding in other.findings.fired} for other in others]
-    own = {
-        finding.rule: finding
-        for finding in evaluation.findings.fired
-        if finding.severity is not Severity.ADVICE
-        and finding.rule not in PLACEHOLDER_RULES
-        and any(finding.rule not in rules for rules in fired)
-    }
-    return sorted(own.values(), key=lambda finding: finding.severity is not Severity.ERROR)
+
+def _count_failed(result: ScenarioResult, results: ScenarioResults) -> str:
+    """Count the workloads that fail worst whatever the nodes are; empty if there are none."""
+    names = {each.name for each in results.cluster.applications} - {CLUSTER_DNS}
+    states = results.assess([result.component]).states if result.unprotected else ()
+    impacts = [state.impact for state in states if state.unprotected and state.name in names]
+    if not impacts:
+        return ""
+    worst = max(impacts, key=lambda impact: impact.severity)
+    count = sum(impact.outcome is worst.outcome for impact in impacts)
+    span = f" for {format_duration(worst.failover_seconds)}" if worst.failover_seconds else ""
+    return f"{count} of {format_count(len(names), 'workload')} {worst.outcome}{span}"
 
 
 def describe_scenario_differences(before: Evaluation, after: Evaluation) -> list[str]:
@@ -79,19 +79,25 @@ def _group_differences(before: Evaluation, after: Evaluation) -> dict[str, list[
     return {comparison: group for comparison, group in groups.items() if group}
 
 
-def describe_cost_change(before: Evaluation, after: Evaluation) -> str:
-    """Return a phrase such as ``costs $240/month less (-10%)``."""
+def describe_cost_change(before: Evaluation, after: Evaluation, than: str = "") -> str:
+    """Return a phrase such as ``costs $240/month less (-10%)``.
+
+    With ``than``, the name of ``before``, the caller must name the charges without a price.
+    """
     if reason := explain_unknown_difference(before.bill, after.bill):
-        return f"has an unknown cost difference ({reason})"
+        return f"has an unknown cost difference{than and f' from {than}'} ({reason})"
     change = compute_cost_change(before, after)
     usd = change.whole_dollars
     has_share = before.bill.total and not before.bill.is_lower_bound
     share = usd / before.bill.total if has_share else Decimal(0)
     percent = f" ({share:+.0%})" if abs(share) * 100 >= 1 else ""
-    amount = f"{format_whole_dollars(abs(usd))}/month {'more' if usd > 0 else 'less'}{percent}"
-    text = f"costs {amount}" if usd else "costs the same"
+    amount = f"{format_whole_dollars(abs(usd))}/month {'more' if usd > 0 else 'less'}"
+    text = f"costs {amount}{than and f' than {than}'}{percent}"
+    if not usd:
+        text = f"costs the same{than and f' as {than}'}"
     if change.usd is None:  # charges without a price could reverse the sign
-        text += f" before usage charges for {join_words((*change.added, *change.removed))}"
+        charges = join_words((*change.added, *change.removed))
+        text += " before usage charges" if than else f" before usage charges for {charges}"
     elif after.bill.is_lower_bound:
         text += " for what is priced"
     return text

@@ -16,7 +16,7 @@ from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.tui.rendering.theme import ERROR, ONE_WAY, SUCCESS, WARNING
 from advisor.tui.widgets.columns import wrap_lines
 
-_COLORS: Final = {Style.GOOD: SUCCESS, Style.WARNING: WARNING, Style.BAD: ERROR}
+COLORS: Final = {Style.GOOD: SUCCESS, Style.WARNING: WARNING, Style.BAD: ERROR}
 _PADDING: Final = 2
 _SCROLLBAR_WIDTH: Final = 1
 _MIN_COLUMN_WIDTH: Final = 13
@@ -124,4 +124,4 @@ def _render_cells(row: TableRow, width: int) -> list[Content]:
     if row.is_total:
         bars = draw_bars(row, width, "━")
         return [Content.assemble((text, "bold"), (bar, "$primary")) for text, bar in bars]
-    return [Content.styled(mark_outcome(cell), _COLORS.get(cell.style, "")) for cell in row.cells]
+    return [Content.styled(mark_outcome(cell), COLORS.get(cell.style, "")) for cell in row.cells]

@@ -8,7 +8,7 @@ import pytest
 from advisor import api, presets
 from advisor.compare import _build_instance_count_rows, compare, split_compared_costs
 from advisor.compare.explanation import explain_differences
-from advisor.compare.risks import _may_be_worse, find_risks, list_own_outages
+from advisor.compare.risks import _may_be_worse, find_risks
 from advisor.cost.charges import Category, Charge
 from advisor.cost_causes.causes import (
     Change,
@@ -31,7 +31,7 @@ from advisor.recommend import choose_design
 from advisor.report.architecture.describe import describe_architecture
 from advisor.report.comparison import format_comparison_details
 from advisor.report.layout.screen import Screen
-from advisor.report.summary.comparison_explanation import describe_explanations
+from advisor.report.summary.comparison_explanation import serialize_explanations, summarize_design
 from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.scenarios import ScenarioChange, ScenarioId
 from tests.support.tables import named_cases
@@ -93,14 +93,27 @@ def build(changes):
 
 
 def explain(*designs):
-    evaluations, names = list(map(build, designs)), "abc"[: len(designs)]
-    return describe_explanations(evaluations, names, choose_design(evaluations, names))
+    return explain_differences(list(map(build, designs)))
+
+
+def list_paragraphs(*evaluations):
+    """Return everything that is said about the second design."""
+    return serialize_explanations(evaluations, "ab")[0]["text"]
+
+
+def tell_risks(before, after):
+    """Return the risks and the findings of both designs, each after the name of its design."""
+    lines = []
+    for pair, name, other in (((before, after), "b", "a"), ((after, before), "a", "b")):
+        remarks = summarize_design(explain_differences(pair)[0], name, other).remarks
+        lines += [f"{name}: {r.text}" for r in remarks if r.label.text in ("Risk:", "Warning:")]
+    return " ".join(lines)
 
 
 def find_reason(before, after, part):
-    (text,) = explain(before, after)
-    labels = [each.label for each in text.explanation.parts]
-    return text.causes[labels.index(part)].reason
+    (explanation,) = explain(before, after)
+    causes = {each.label: each.causes for each in explanation.difference.price_parts}
+    return describe_causes(causes[part], "b", "a")
 
 
 HOLD = "To hold the load after an AZ outage"
@@ -496,24 +509,24 @@ def test_every_charge_can_be_named():
         assert describe_causes([ChargeQuantity(charge, change)], "b", "a").endswith("instead of 2.")
 
 
-NO_RISK = "The cheaper design, a, survives every failure scenario that b does."
+NO_RISK = "a: None in the failure scenarios"
 
 
 @pytest.mark.slow(except_first=True)
 @named_cases(
     "before, after, present, absent",
     {
-        "three AZs": ({}, TWO_AZS | nodes(8), NO_RISK, "design, b"),
-        "one NAT gateway": ({}, ONE_NAT, "b also does worse in 2 other failure", "Spot"),
-        "its finding": (ONE_NAT, {}, "1 problem that b does not have", "design, b"),
+        "three AZs": ({}, TWO_AZS | nodes(8), NO_RISK, "b: None"),
+        "one NAT gateway": ({}, ONE_NAT, "b: It also does worse in 2 other failure", "Spot"),
+        "its finding": (ONE_NAT, {}, "a: Single NAT gateway serves multiple", "b: None"),
         "Spot": ({}, SPOT, "Its Spot nodes can be reclaimed", "commitment"),
-        "Spot in both": (SPOT, SPOT | nodes(9), "The cheaper design, a", "reclaimed"),
+        "Spot in both": (SPOT, SPOT | nodes(9), NO_RISK, "reclaimed"),
         "a commitment": ({}, RESERVED, "Its 3-year commitment is charged", "Spot"),
         "a longer commitment": (
             {f"{POOL}.purchase": "committed-1y"},
             RESERVED,
-            "Its 3-year commitment is charged",
-            "design, a",
+            "b: It commits more money in advance",
+            "a: None",
         ),
         "no backups": (
             {},
@@ -534,7 +547,12 @@ NO_RISK = "The cheaper design, a, survives every failure scenario that b does."
             "Only a backs up its etcd.",
             "volumes",
         ),
-        "EKS looks after etcd": (KOPS, EKS, "design, b", "backs up its etcd"),
+        "EKS looks after etcd": (
+            KOPS,
+            EKS,
+            "b: Its Kubernetes API is degraded",
+            "backs up its etcd",
+        ),
         "no copies": ({}, ONE_REGION, "Only a copies its backups to another Region.", "backs up"),
         "neither": (
             {},
@@ -542,21 +560,21 @@ NO_RISK = "The cheaper design, a, survives every failure scenario that b does."
             "objects, with copies in another Region.",
             "a copies",
         ),
-        "in brief": ({"preset": "2018-kops"}, EKS, "scenarios. It keeps fewer backups.", "Only"),
+        "both do worse": ({"preset": "2018-kops"}, EKS, "a: Only b backs up", "b: Only a backs up"),
         "no copies in both": (ONE_REGION, ONE_REGION | nodes(9), NO_RISK, "copies"),
         "a commitment in both": (RESERVED, RESERVED | nodes(9), NO_RISK, "commitment"),
         "a lower capacity level": (
             {},
             WAITS | nodes(4),
             "18% of the pods wait about 20 min",
-            "design, a",
+            "a: None",
         ),
         "a higher capacity level": ({}, WAITS | nodes(9), NO_RISK, "AZ outage"),
         "no ingress": (
             {},
             {"load_balancing.kind": "none"},
             "Unlike in a, no load balancer receives ingress traffic.",
-            "design, a",
+            "a: None",
         ),
         "internet exposure": (
             {"preset": "eks-standard"},
@@ -567,30 +585,35 @@ NO_RISK = "The cheaper design, a, survives every failure scenario that b does."
         "each is worse in one scenario": (
             {"preset": "eks-standard"},
             KOPS,
-            "design, a: Its Kubernetes API is degraded when DNS fails in the VPC, because nodes",
+            "a: Its Kubernetes API is degraded when DNS fails in the VPC, because nodes",
             "risks more",
         ),
         "the costlier design is down": (
             {},
             TWO_AZS | nodes(8),
-            "b costs more, its workloads are down when an AZ is down, because database loses its",
-            "design, b",
+            "b: Its workloads are down when an AZ is down, because database loses its",
+            "b: None",
         ),
-        "only the cheaper design is down": ({}, TWO_AZS, "are down when an AZ is down", "Although"),
-        "both are down": (TWO_AZS | nodes(8), TWO_AZS | nodes(10), NO_RISK, "Although"),
-        "a missing price": (ONE_NAT, UNPRICED, "Risks of a: Its workloads are down", "cheaper"),
+        "only the cheaper design is down": (
+            {},
+            TWO_AZS,
+            "b: Its workloads are down when an AZ",
+            "a: Its",
+        ),
+        "both are down": (TWO_AZS | nodes(8), TWO_AZS | nodes(10), NO_RISK, "are down"),
+        "a missing price": (ONE_NAT, UNPRICED, "a: Its workloads are down", "None"),
         "a lower total with an unpriced charge": (
             {},
             ONE_NAT | {"observability.logging": "vendor"},
-            "Risks of b: Its workloads are down",
-            "cheaper",
+            "b: Its workloads are down",
+            "None",
         ),
     },
 )
-def test_the_risks_of_the_cheaper_design(before, after, present, absent):
-    (text,) = explain(before, after)
-    assert present in text.risks
-    assert absent not in text.risks
+def test_the_risks_of_each_design(before, after, present, absent):
+    text = tell_risks(build(before), build(after))
+    assert present in text
+    assert absent not in text
 
 
 def build_unread(changes, *fields):
@@ -619,33 +642,33 @@ def test_a_smaller_served_share_is_given_in_figures_and_not_denied_by_the_detail
     two = api.propose(get_context(), pods=60, environment="development").recommended
     three = paths.replace(two, {"placement.zones": [two.placement.region + z for z in "abc"]})
     pair = [get_context().evaluate(design) for design in (two, three)]
-    (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
-    assert "serve 36% of the peak load instead of 44% when an AZ is impaired" in text.risks
-    assert "because" not in text.risks
+    text = tell_risks(*pair)
+    assert "serve 36% of the peak load instead of 44% when an AZ is impaired" in text
+    assert "health checks, because" not in text
     details = format_comparison_details(ComparisonTable(compare(pair), "ab"), "", Screen(100))
     assert "only in the share of the load that is served" in str(list(details))
 
 
 def test_an_unknown_outcome_is_neither_a_risk_nor_a_pass():
-    (one_sided,) = explain({}, UNPRICED)
-    assert "Risks of b: It may do worse in" in one_sided.risks
-    assert ", because" not in one_sided.risks
-    risks = explain_differences([build(UNPRICED)] * 2)[0].risks[0]
+    one_sided = tell_risks(build({}), build(UNPRICED))
+    assert "b: It may do worse in 3 failure scenarios, because the outcome is unknown." in one_sided
+    assert "Its workloads" not in one_sided
+    assert "None" not in one_sided
+    risks = explain_differences([build(UNPRICED)] * 2)[0].risks
     assert risks.unknown
     assert not risks.worse + risks.undecided
 
 
 def test_totals_that_omit_different_items_get_no_amounts():
-    (text,) = explain({}, UNPRICED)
-    assert (text.explanation.usd, text.causes) == (None, ())
-    assert "unknown cost difference" in text.lead
+    (explanation,) = explain({}, UNPRICED)
+    assert (explanation.usd, explanation.difference.price_parts) == (None, ())
+    assert "unknown cost difference from a" in summarize_design(explanation, "b", "a").lead
 
 
 @pytest.mark.slow
-def test_the_lead_has_an_amount_unless_the_verdict_has():
-    assert explain({}, ONE_NAT)[0].lead == "The main reason why b costs less than a:"
-    assert explain({}, {})[0].list_paragraphs() == ["Compared with a, b costs the same."]
-    assert explain({}, ONE_NAT, nodes(8))[1].lead.startswith("Compared with a, c costs $")
+def test_the_lead_has_the_amount_and_the_baseline():
+    assert list_paragraphs(build({}), build(ONE_NAT))[0] == "b costs $81/month less than a (-3%)."
+    assert list_paragraphs(build({}), build({})) == ["b costs the same as a."]
 
 
 @named_cases(
@@ -656,22 +679,22 @@ def test_the_lead_has_an_amount_unless_the_verdict_has():
             (nodes(6, "m6i.xlarge"), ONE_NAT | nodes(7, "m6i.xlarge")),
             [WORKERS, "NAT and egress"],
         ),
-        "one part for each of several designs": (
+        "the same parts among several designs": (
             (nodes(6, "m6i.xlarge"), ONE_NAT | nodes(7, "m6i.xlarge"), {}),
-            [WORKERS],
+            [WORKERS, "NAT and egress"],
         ),
     },
 )
 def test_the_parts_that_are_explained(designs, parts):
-    assert [part.label for part in explain(*designs)[0].explanation.parts] == parts
+    assert [part.label for part in explain(*designs)[0].difference.price_parts] == parts
 
 
 @pytest.mark.parametrize("others", [(), ({},)])
 def test_the_first_part_goes_the_way_of_the_total(others):
     costlier = nodes(5) | {"workload.egress_gb_month": 2500, "workload.log_gb_month": 500}
-    explanation = explain({}, costlier, *others)[0].explanation
+    explanation = explain({}, costlier, *others)[0]
     assert explanation.usd > 0
-    assert explanation.parts[0].usd > 0
+    assert explanation.difference.price_parts[0].usd > 0
 
 
 def test_the_picture_and_the_table_agree_on_the_cost_of_the_nodes():
@@ -688,14 +711,11 @@ def test_the_verdict_rounds_the_difference_that_the_table_shows():
 
 
 @pytest.mark.slow
-def test_an_unknown_effect_names_its_subject_if_the_other_is_known():
+def test_no_risk_is_claimed_only_for_the_known_outcomes():
     design = api.propose(get_context(), pods=60).recommended
     pair = [get_context().evaluate(d) for d in (design, paths.replace(design, nodes(12)))]
-    (text,) = describe_explanations(pair, "ab", choose_design(pair, "ab"))
-    assert text.risks.endswith(
-        "An outage of AWS credentials (STS) is not compared, because its effect on the workloads "
-        "is unknown in both."
-    )
+    assert f"{NO_RISK}, as far as their outcomes are known." in tell_risks(*pair)
+    assert f"{NO_RISK}." in tell_risks(build({}), build(nodes(9)))
 
 
 @named_cases(
@@ -732,16 +752,16 @@ def test_a_third_az_wins_although_both_designs_survive_an_outage():
     )
 
 
-def test_the_components_that_only_the_cheaper_design_leaves_to_the_team():
-    (text,) = explain(KOPS, nodes(30))
-    assert text.risks.endswith("other components.")
-    assert "must also manage" not in explain(EKS, KOPS)[0].risks
+def test_the_components_that_a_design_leaves_to_the_team_whatever_it_costs():
+    assert "a: Your team must also manage" in tell_risks(build(KOPS), build(nodes(30)))
+    text = tell_risks(build(EKS), build(KOPS))
+    assert "b: Your team must also manage" in text
+    assert "a: Your team" not in text
 
 
 def test_many_components_are_counted():
-    (text,) = explain(KOPS, nodes(30))
-    count = len(text.explanation.risks[0].own_components) - 2
-    assert text.risks.endswith(f" and {count} other components.")
+    count = len(find_risks(build(KOPS), build(nodes(30))).own_components) - 2
+    assert f" and {count} other components." in tell_risks(build(KOPS), build(nodes(30)))
 
 
 @named_cases(
@@ -753,7 +773,7 @@ def test_many_components_are_counted():
     },
 )
 def test_an_outage_is_its_own_only_if_the_rival_is_known_to_be_up(own, other, outages):
-    assert len(list_own_outages(sketch(zone=own), sketch(zone=other))) == outages
+    assert len(find_risks(sketch(zone=own), sketch(zone=other)).worse) == outages
 
 
 def test_a_scenario_that_is_known_to_be_worse_is_not_also_undecided():
@@ -763,14 +783,14 @@ def test_a_scenario_that_is_known_to_be_worse_is_not_also_undecided():
 
 def test_a_component_that_both_teams_manage_is_no_risk():
     (text,) = explain({"preset": "dev"}, {"preset": "eks-auto"})
-    components = text.explanation.risks[0].own_components
+    components = text.gains.own_components
     assert "etcd" in components
     assert "metrics store" not in components
 
 
 def test_more_traffic_in_the_same_region_is_not_put_down_to_its_prices():
     (text,) = explain({"workload.egress_gb_month": 100}, {"workload.egress_gb_month": 9000})
-    causes = [cause for part in text.explanation.parts for cause in part.causes]
+    causes = [cause for part in text.difference.price_parts for cause in part.causes]
     assert causes
     assert not any(isinstance(cause, RegionPrices) for cause in causes)
 

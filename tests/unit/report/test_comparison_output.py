@@ -21,13 +21,13 @@ from advisor.recommend.ranking.ordering import Candidate
 from advisor.recommend.ranking.requirements import REGULATED, Requirement
 from advisor.recommend.ranking.verdict import _name_deciding_goal, choose_design
 from advisor.report.comparison import comparison_data
-from advisor.report.document import Paragraph
+from advisor.report.document import ListBlock, Paragraph
 from advisor.report.layout.screen import Cell, Screen, Style
 from advisor.report.record.comparison_page import render_comparison_page
 from advisor.report.record.comparison_section import build_comparison
 from advisor.report.summary.comparison import _describe_transition_risks, summarize_comparison
 from advisor.report.summary.comparison_costs import build_caveat_rows, build_cost_rows
-from advisor.report.summary.comparison_explanation import serialize_explanation, summarize_design
+from advisor.report.summary.comparison_explanation import serialize_explanations
 from advisor.report.summary.comparison_problems import build_transition_rows
 from advisor.report.summary.comparison_rows import TableRow, draw_bars
 from advisor.report.summary.comparison_table import SAME_DECISIONS, ComparisonTable
@@ -47,6 +47,7 @@ from tests.unit.report.test_comparison_explanation import (
     build,
     explain,
     get_context,
+    list_paragraphs,
     nodes,
 )
 
@@ -173,25 +174,26 @@ def test_a_question_that_applies_to_one_preset_only_is_no_answer():
 
 def test_an_explanation_has_the_amounts_of_the_table():
     first, other = build({}), build(nodes(12))
-    (text,) = explain({}, nodes(12))
-    (part,) = text.explanation.parts
+    (explanation,) = explain({}, nodes(12))
+    (part,) = explanation.difference.price_parts
     row = split_compared_costs([first, other])[0]
     assert part.usd == row.amounts[1] - row.amounts[0]
     assert part.dollars == row.dollars[1] - row.dollars[0]
-    data = serialize_explanation(text)
+    (data,) = serialize_explanations([first, other], "ab")
     assert Decimal(data["monthly_usd"]) == other.bill.total - first.bill.total
-    assert data["text"] == [text.lead, str(text.causes[0]), text.risks]
+    assert (
+        data["text"][1]
+        == f"+${part.dollars:,} Worker nodes: It runs 12 x m6i.2xlarge instead of 6."
+    )
 
 
 def test_the_json_names_every_scenario_whose_outcome_is_unknown():
-    (one_sided,), (shared,) = explain({}, UNPRICED), explain(UNPRICED, UNPRICED)
-    for text, results in (
-        (one_sided, one_sided.explanation.risks[1].undecided),
-        (shared, shared.explanation.risks[1].unknown),
-    ):
-        risks = {each["design"]: each for each in serialize_explanation(text)["risks"]}
+    for first, field in (({}, "undecided"), (UNPRICED, "unknown")):
+        results = getattr(explain(first, UNPRICED)[0].risks, field)
+        (data,) = serialize_explanations([build(first), build(UNPRICED)], "ab")
+        risks = {each["design"]: each for each in data["risks"]}
         assert results[0].scenario.id.value in risks[1]["unknown_scenarios"]
-    assert serialize_explanation(one_sided)["monthly_usd"] is None
+        assert (data["monthly_usd"] is None) is (not first)
 
 
 @pytest.mark.parametrize("names", [(), ("before", "after")])
@@ -289,8 +291,8 @@ def test_the_verdict_claims_only_what_the_winner_meets(own, rivals, expected):
 def test_after_a_tie_the_differences_count_from_one_of_the_best():
     table = build_table(ONE_NAT, {}, {})
     assert table.headline.endswith("cost the same. No other design is better.")
-    assert list(table.sentences) == [0, 2]
-    assert table.sentences[2] == "Compared with b, c costs the same."
+    assert list(table.summaries) == [0, 2]
+    assert table.summaries[2].list_paragraphs() == ["c costs the same as b."]
 
 
 def test_a_budget_is_met_missed_unknown_or_not_set():
@@ -352,14 +354,17 @@ def test_a_cost_row_names_the_items_that_differ():
 @pytest.mark.parametrize("is_baseline", [False, True])
 def test_the_record_explains_the_comparison_from_its_baseline(is_baseline):
     pair, rules = (build({}), build(ONE_NAT)), get_context().rules
-    (text,) = explain({}, ONE_NAT)
+    lead, *remarks = list_paragraphs(*pair)
     order = slice(None, None, -1 if is_baseline else 1)
     verdict, *blocks = build_comparison(
         *pair[order], rules, ("a", "b")[order], is_baseline=is_baseline
     )
     assert verdict.text.startswith("Choose a:")
     assert blocks[0].head == ("Design", "a", "b")
-    assert Paragraph(text.risks) in blocks
+    (minor,) = (text for text in remarks if "also does worse" in text)
+    remarks.remove(minor)
+    assert blocks[1:3] == [Paragraph(lead), ListBlock(tuple(remarks))]
+    assert Paragraph(f"More on b. {minor}") in blocks
 
 
 def test_an_import_without_node_groups_has_unknown_answers_only_about_them():
@@ -392,8 +397,10 @@ def test_only_exclusions_that_differ_get_a_row():
 
 
 def test_a_design_that_costs_more_and_fails_more_says_both():
-    sentence = summarize_design(build(nodes(12) | ONE_NAT), "b", build({}), "a")
-    assert "%), and its workloads are down when an AZ is down. The difference is -$" in sentence
+    lead, *remarks = list_paragraphs(build({}), build(nodes(12) | ONE_NAT))
+    assert "more than a" in lead
+    assert "Worker nodes" in remarks[0]
+    assert "Risk: Its workloads are down when an AZ is down, because" in " ".join(remarks)
 
 
 @pytest.mark.slow

@@ -107,9 +107,10 @@ def test_one_two_and_three_azs(build_table):
     assert rows["AZs"] == ["1 AZ", "2 AZs", "3 AZs"]
     assert "Availability Zones" not in read_rows([*table.main_rows, *table.minor_decisions])
     assert table.headline == "Choose recommended: the cheapest design that survives an AZ outage."
-    assert list(table.sentences) == [0, 1]
-    assert table.sentences[0].endswith(", but its workloads are down when an AZ is down.")
-    assert "half of the nodes are spare with two AZs" in table.sentences[1]
+    assert list(table.summaries) == [0, 1]
+    one, two = (" ".join(each.list_paragraphs()) for each in table.summaries.values())
+    assert "Risk: Its workloads are down when an AZ is down" in one
+    assert "half of the nodes are spare with two AZs" in two
     totals = [each.bill.total for each in table.comparison.evaluations]
     assert table.main_rows[0].shares == pytest.approx([float(t / max(totals)) for t in totals])
     assert "Both" not in table.verdict.reason
@@ -118,7 +119,8 @@ def test_one_two_and_three_azs(build_table):
 def test_no_risk_is_named_twice(build_table):
     table = build_table("one-nat two-az larger")
     assert table.baseline == 0
-    assert " ".join(table.reasons).count("Risks of the cheaper design, one-nat") == 1
+    texts = [*table.reasons, *(str(r) for each in table.summaries.values() for r in each.remarks)]
+    assert " ".join(texts).count("(NET-021)") == 1
 
 
 @pytest.mark.parametrize(
@@ -127,7 +129,7 @@ def test_no_risk_is_named_twice(build_table):
         ("recommended one-nat", ["Egress"]),
         ("recommended cheapest", ["Autoscaler", "Nodes"]),
         ("recommended larger", ["Size", "Nodes"]),
-        ("recommended virginia", ["Region"]),
+        ("recommended virginia", ["Region", "Backup regions"]),
         ("import larger-import", ["Nodes"]),
         ("eks-standard higher-limit", ["Maximum node count"]),
     ],
@@ -136,7 +138,7 @@ def test_the_main_rows_have_the_answers_but_not_what_follows(build_table, names,
     table = build_table(names)
     assert list_answers(table) == answers
     others = read_rows(table.minor_decisions).keys()
-    assert not others & {"Instance types", "Minimum node count", "Desired node count"}
+    assert "Desired node count" not in others
 
 
 def test_without_a_record_a_question_of_one_platform_follows_from_it(build_table):

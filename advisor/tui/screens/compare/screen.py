@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, ClassVar, Final
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
-from textual.containers import Container, Vertical, VerticalScroll
+from textual.containers import Container, Horizontal, Vertical, VerticalScroll
 from textual.content import Content
 from textual.widgets import Static
 
@@ -20,7 +20,7 @@ from advisor.tui.screens.compare.shared_page import ComparedDesign, write_compar
 from advisor.tui.small_terminal import WizardScreen
 from advisor.tui.widgets.architecture import ArchitecturePicture
 from advisor.tui.widgets.banner import build_banner
-from advisor.tui.widgets.comparison import ComparisonGrid
+from advisor.tui.widgets.comparison import COLORS, ComparisonGrid
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
@@ -31,7 +31,7 @@ _PICTURE_HEIGHT: Final = 13
 
 
 class CompareScreen(WizardScreen[None]):
-    """The verdict, the table, a sentence for each design and, where they fit, the architectures."""
+    """The verdict, the table, a summary of each design and, where they fit, the architectures."""
 
     CSS_PATH: ClassVar = ["../design.tcss", "compare.tcss"]
 
@@ -57,7 +57,9 @@ class CompareScreen(WizardScreen[None]):
         self._variants_of = variants_of
         self._designs, self._opening = tuple(designs), opening
         comparison = compare([design.evaluation for design in designs], opening.rules)
-        self._table = ComparisonTable(comparison, [design.name for design in designs])
+        arguments = [(each.reference,) if each.reference and each.files else () for each in designs]
+        names = [design.name for design in designs]
+        self._table = ComparisonTable(comparison, names, arguments, opening.rules)
         self._grid = ComparisonGrid(self._table)
         self._wants_pictures: bool | None = None
         """None until the user shows or hides them."""
@@ -79,14 +81,17 @@ class CompareScreen(WizardScreen[None]):
                     picture.show(design.evaluation)
                     yield picture
 
-    def _build_sentences(self) -> Iterator[Static]:
-        for position, sentence in self._table.sentences.items():
-            name = self._table.names[position]
-            start = sentence.find(f"{name} ")
-            yield Static(
-                Content(sentence).stylize("bold", start, start + len(name)),
-                id=f"sentence-{position}",
-            )
+    def _build_sentences(self) -> Iterator[Static | Horizontal]:
+        for position, summary in self._table.summaries.items():
+            heading = Content(summary.lead).stylize("bold", 0, len(self._table.names[position]))
+            yield Static(heading, id=f"sentence-{position}")
+            for label, text, _ in summary.remarks:
+                padded = label.text.rjust(summary.label_width)
+                yield Horizontal(
+                    Static(Content.styled(padded, COLORS.get(label.style, "")), classes="label"),
+                    Static(Content(text)),
+                    classes="remark",
+                )
         warnings = [text for design in self._designs for text in design.warnings]
         for warning in dict.fromkeys((*warnings, *self._table.gaps)):
             yield Static(Content.styled(warning, WARNING))
@@ -99,7 +104,10 @@ class CompareScreen(WizardScreen[None]):
     def on_data_table_cell_highlighted(self) -> None:
         """Show the details of the cell, and the sentence and the picture of its design."""
         self.query_one("#row-details Static", Static).update(self._render_details())
-        for sentence in self.query(f"#sentence-{self._grid.design}"):
+        position = self._grid.design
+        if position == self._table.baseline:  # the others' summaries are all about it
+            position = next(iter(self._table.summaries), position)
+        for sentence in self.query(f"#sentence-{position}"):
             sentence.scroll_visible(animate=False, top=True)
         self.call_after_refresh(self._place_pictures)
 
@@ -136,7 +144,7 @@ class CompareScreen(WizardScreen[None]):
 
     def _count_spare_lines(self) -> int:
         """Return the lines that the text leaves, whether or not the pictures now squeeze it."""
-        texts = (self.query_one("#verdict"), *self.query("#sentences Static"))
+        texts = (self.query_one("#verdict"), *self.query("#sentences > *"))
         used: int = self._grid.virtual_size.height + sum(text.outer_size.height for text in texts)
         return self.query_one("#compare-body").size.height - used - 1
 

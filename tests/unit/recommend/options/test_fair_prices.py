@@ -8,7 +8,8 @@ from advisor.model.derived_fields import has_addon_allowance, record_requests, r
 from advisor.plan.pods.addon_pods import list_addon_shapes
 from advisor.recommend import choose_design
 from advisor.recommend.answers.estimates import CPU_REQUESTS, ESTIMATES, estimate_workload
-from advisor.recommend.ranking.price_split import describe_eks_extras, describe_split_between
+from advisor.recommend.ranking.price_split import describe_eks_extras
+from advisor.report.summary.comparison_costs import build_cost_rows
 from advisor.report.summary.comparison_table import ComparisonTable
 from advisor.report.wording.effects import describe_option
 from advisor.report.wording.recommendations import explain_side_effects
@@ -118,7 +119,7 @@ def test_setting_the_requests_says_that_the_ingress_now_counts():
 
 
 @pytest.mark.parametrize("engine", ["cluster-autoscaler", "karpenter", "auto-mode"])
-def test_the_row_and_compare_split_a_price_in_the_same_way(engine):
+def test_the_row_and_compare_both_give_the_part_of_the_workers(engine):
     session = open_proposal(pods=100, vcpus=21, memory_gib=84)
     answer(session, "autoscaler", engine)
     row = preview(session, "ingress", "istio")
@@ -126,26 +127,25 @@ def test_the_row_and_compare_split_a_price_in_the_same_way(engine):
     assert 0 < own < 10 < workers
     assert own + workers == round(row.monthly_usd) - round(row.baseline.bill.total)
     table = ComparisonTable(compare([row.baseline, row.evaluation]), "ab")
-    assert f"+${own} for its options and +${workers} for the workers." in table.sentences[1]
+    amounts = {each.text.partition(":")[0]: each.label.text for each in table.summaries[1].remarks}
+    assert f"${own + workers}/month more" in table.summaries[1].lead
+    # As in its table, Compare lists GuardDuty and the Auto Mode fee apart from the nodes.
+    costs = {
+        each.label: each.cells[1].text for each in build_cost_rows([row.baseline, row.evaluation])
+    }
+    assert costs["Worker nodes"].endswith(f"({amounts['Worker nodes']})")
+    assert 0.85 * workers < int(amounts["Worker nodes"].removeprefix("+$")) <= workers
 
 
 @pytest.mark.parametrize(
     "choice", [("zone-count", 2), ("pods", 150), ("pool-types", ["m6i.4xlarge"]), ("nat", "single")]
 )
-def test_compare_splits_no_price_of_chosen_or_equal_workers(choice):
+def test_compare_gives_the_part_of_the_workers_only_if_they_differ(choice):
     session = open_proposal(pods=100)
     baseline = session.evaluation
-    answer(session, *ENVOY)
-    assert describe_split_between(baseline, preview(session, *choice).evaluation) == ""
-
-
-def test_compare_splits_no_price_of_another_control_plane_or_of_node_counts_alone():
-    session = open_proposal(pods=100)
-    baseline = session.evaluation
-    answer(session, "pool-min", 12)
-    assert describe_split_between(baseline, session.evaluation) == ""
-    answer(session, "control-plane", False)
-    assert describe_split_between(baseline, session.evaluation) == ""
+    table = ComparisonTable(compare([baseline, preview(session, *choice).evaluation]), "ab")
+    remarks = table.summaries[1 - table.baseline].remarks
+    assert any(each.text.startswith("Worker nodes:") for each in remarks) is (choice[0] != "nat")
 
 
 def test_a_row_names_what_only_eks_pays_for():

@@ -525,7 +525,7 @@ def app(**fields):
         "another workload": (
             [{}, {"design": eks({"workload.pods": 7})}],
             None,
-            "different workloads, so none is the best.",
+            "100 pods vs 7 pods), so none is the best.",
         ),
         "an unknown workload": (
             [{}, {"design": eks({"workload.daemonsets": 7}, assumed("workload.pods"))}],
@@ -553,7 +553,7 @@ def app(**fields):
                 {"design": eks(IMPORTED, {"goals.required_scenarios": ["sts"]})},
             ],
             None,
-            "required scenarios (not set vs sts), so none is the best.",
+            "(AZ down vs AZ down, STS down), so none is the best.",
         ),
         "the cheaper lacks a capability": (
             [{"design": NO_INGRESS, "usd": 500}, {}],
