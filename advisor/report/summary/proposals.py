@@ -207,12 +207,12 @@ def _iter_pod_sizes(result: ProposalResult) -> Iterator[Row]:
     found, load = result.proposals, result.workload
     vcpus, memory_gib = found.per_pod
     sizes = {f"{vcpus:g} vCPUs": load.without_cpu, f"{memory_gib:g} GiB": load.without_memory}
-    guessed = " and ".join(size for size, pods in sizes.items() if pods)
+    guessed = {size: format_count(pods, "pod") for size, pods in sizes.items() if pods}
     if guessed and load.read:
-        pods = format_count(max(sizes.values()), "pod")
-        yield f"Guess: {guessed} a pod, for {pods} with missing requests", "", "set the requests"
+        each = " and ".join(f"{size} a pod ({pods})" for size, pods in guessed.items())
+        yield f"Guess: {each}", "", "set the missing requests"
     elif guessed:
-        yield f"Guess: {guessed} a pod", "", "--vcpus, --memory or --load"
+        yield f"Guess: {' and '.join(guessed)} a pod", "", "--vcpus, --memory or --load"
     for pod, usd in found.pod_size_totals:
         yield f"  total at {notes.format_guessed_requests(pod, load)}", format_dollars(usd), ""
 
