@@ -82,6 +82,10 @@ class CompareScreen(WizardScreen[None]):
                     yield picture
 
     def _build_sentences(self) -> Iterator[Static | Horizontal]:
+        gaps = self._table.gaps
+        for warning in dict.fromkeys(text for each in self._designs for text in each.warnings):
+            if warning not in gaps:
+                yield Static(Content.styled(warning, WARNING))
         for position, summary in self._table.summaries.items():
             heading = Content(summary.lead).stylize("bold", 0, len(self._table.names[position]))
             yield Static(heading, id=f"sentence-{position}")
@@ -92,9 +96,7 @@ class CompareScreen(WizardScreen[None]):
                     Static(Content(text)),
                     classes="remark",
                 )
-        warnings = [text for design in self._designs for text in design.warnings]
-        for warning in dict.fromkeys((*warnings, *self._table.gaps)):
-            yield Static(Content.styled(warning, WARNING))
+        yield from (Static(Content.styled(gap, WARNING)) for gap in gaps)
         notes = self._table.notes
         if any(row.irreversible for row in self._table.main_rows):
             notes.append(f"{ONE_WAY} is irreversible on a running cluster.")
@@ -104,11 +106,11 @@ class CompareScreen(WizardScreen[None]):
     def on_data_table_cell_highlighted(self) -> None:
         """Show the details of the cell, and the sentence and the picture of its design."""
         self.query_one("#row-details Static", Static).update(self._render_details())
-        position = self._grid.design
-        if position == self._table.baseline:  # the others' summaries are all about it
-            position = next(iter(self._table.summaries), position)
-        for sentence in self.query(f"#sentence-{position}"):
-            sentence.scroll_visible(animate=False, top=True)
+        if self._grid.design == self._table.baseline:  # every summary is about it
+            self.query_one("#sentences").scroll_home(animate=False)
+        else:
+            for sentence in self.query(f"#sentence-{self._grid.design}"):
+                sentence.scroll_visible(animate=False, top=True)
         self.call_after_refresh(self._place_pictures)
 
     def _render_details(self) -> Content:
