@@ -27,6 +27,7 @@ from advisor.evaluate import Evaluation
 from advisor.model.design import Design
 from advisor.model.vocabulary import KarpenterHost, NodeAutoscaler, RegionMode
 from advisor.plan.regions.standby import is_standby_smaller
+from advisor.plan.resources import ResourceRole
 from advisor.plan.traffic.replication import backup_regions, list_additional_cluster_regions
 
 COUNTED_CHARGES: Final = frozenset(
@@ -66,12 +67,12 @@ class ExplainedPart(NamedTuple):
 
 
 def explain_parts(
-    first: Evaluation, other: Evaluation, limit: int, required: Sequence[str] = ()
+    first: Evaluation, other: Evaluation, limit: int, *, with_workers: bool = False
 ) -> tuple[ExplainedPart, ...]:
     """Return the largest differences, led by one that moves the total in its direction.
 
     Args:
-        required: The labels of parts to add beyond ``limit``, however little they differ.
+        with_workers: Whether to add the worker nodes and their fees, however little they differ.
     """
     if not first.bill.omits_same_items(other.bill):
         return ()
@@ -85,7 +86,8 @@ def explain_parts(
     parts_with_total = [p for p in parts if (p.amounts[1] > p.amounts[0]) == is_costlier]
     leading = parts_with_total[:1]
     shown = [*leading, *(part for part in large if part not in leading)][:limit]
-    shown += [part for part in parts if part.label in required and part not in shown]
+    if with_workers:
+        shown += [part for part in parts if _is_for_workers(part) and part not in shown]
     return tuple(
         ExplainedPart(
             part.label,
@@ -95,6 +97,11 @@ def explain_parts(
         )
         for part in shown
     )
+
+
+def _is_for_workers(part: CostPart) -> bool:
+    is_own = (line.role is ResourceRole.WORKERS for lines in part.lines for line in lines)
+    return part.label == Category.NODES or all(is_own)
 
 
 def find_part_causes(part: CostPart, before: Evaluation, after: Evaluation) -> list[Cause]:

@@ -8,7 +8,6 @@ from functools import cached_property
 from typing import Final, NamedTuple
 
 from advisor.catalog import Catalog
-from advisor.cost.charges import Category
 from advisor.cost_causes.part_causes import ExplainedPart, explain_parts
 from advisor.decisions import ZONE_COUNT
 from advisor.decisions.lookup.question_names import get_question
@@ -68,8 +67,7 @@ class Difference:
     def price_parts(self) -> tuple[ExplainedPart, ...]:
         """The largest causes of ``cost_change``, and the workers if they differ."""
         is_same = have_same_workers(self.before.design, self.after.design)
-        required = () if is_same else (str(Category.NODES),)
-        return explain_parts(self.before, self.after, _MAX_PRICE_PARTS, required)
+        return explain_parts(self.before, self.after, _MAX_PRICE_PARTS, with_workers=not is_same)
 
     @cached_property
     def scenario_changes(self) -> tuple[ScenarioChange, ...]:

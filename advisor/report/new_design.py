@@ -21,7 +21,6 @@ from advisor.report.search.proposal_notes import (
     list_assumptions,
 )
 from advisor.report.search.proposals import label_requirements
-from advisor.report.summary.trade_offs import describe_cost_change, explain_scenario_differences
 from advisor.report.wording.designs import (
     describe_backends,
     describe_excess,
@@ -33,6 +32,7 @@ from advisor.report.wording.designs import (
 from advisor.report.wording.lean import LEAN_NAME, describe_lean_losses, summarize_lean_design
 from advisor.report.wording.open_needs import describe_open_needs
 from advisor.report.wording.totals import format_total
+from advisor.report.wording.trade_offs import describe_cost_change, explain_scenario_differences
 from advisor.text import format_count, format_dollars, format_whole_dollars, join_sentences
 
 

@@ -172,7 +172,17 @@ def check_wizard(design, edit):
 
 
 def check_compare(text, difference):
-    pass
+    answers, others = difference.settings
+    entries, text = (*answers, *others), " ".join(text.split())
+    safeguards = list_safeguards(difference)
+    assert not [e for e in safeguards if e.title not in text]
+    assert not any(e.title == "Nodes" for e in answers) or " Nodes " in text
+    if any(entry.title not in text for entry in entries):
+        assert count_rest(text, "difference")
+    unlisted = [f for rule, f in list_new_problems(difference).items() if rule not in text]
+    assert len(unlisted) <= count_rest(text, "warning")
+    assert not [finding for finding in unlisted if finding.severity is Severity.ERROR]
+    assert not RAW_PATH.search(text)
 
 
 def check_edit(run, home, kind, edit, mode):

@@ -19,8 +19,8 @@ from advisor.report.architecture.describe import describe_architecture
 from advisor.report.changes import notice
 from advisor.report.problems import format_price
 from advisor.report.summary.comparison_costs import build_cost_rows
-from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.effects import describe_effect
+from advisor.report.wording.trade_offs import describe_cost_change
 from advisor.savings import Saving
 from advisor.session import compute_effect
 from advisor.tui.picture import build_picture

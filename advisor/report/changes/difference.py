@@ -8,7 +8,8 @@ from typing import Final
 
 from advisor.decisions.wording.changed_settings import ChangedSetting
 from advisor.recommend.difference import Difference
-from advisor.report.layout.screen import GAP, Cell, Screen, Style
+from advisor.report.layout.columns import GAP
+from advisor.report.layout.screen import Cell, Screen, Style
 from advisor.report.wording.scenarios import describe_change
 from advisor.report.wording.totals import explain_unknown_difference
 from advisor.rules import Finding, RuleBook, Severity

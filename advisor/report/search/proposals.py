@@ -52,7 +52,6 @@ from advisor.report.search.proposal_notes import (
 )
 from advisor.report.search.scenario_matrix import build_scenario_matrix
 from advisor.report.search.workload import describe_applications, workload_data
-from advisor.report.summary.trade_offs import describe_scenario_differences
 from advisor.report.wording import downtime
 from advisor.report.wording.controls import regulated_cost_data
 from advisor.report.wording.designs import describe_network_savings, name_design
@@ -67,6 +66,7 @@ from advisor.report.wording.totals import (
     format_total,
     total_data,
 )
+from advisor.report.wording.trade_offs import describe_scenario_differences
 from advisor.rules import Severity
 from advisor.scenarios import load_scenarios
 from advisor.store.designs import SavedDesignFile

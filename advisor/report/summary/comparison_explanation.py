@@ -18,7 +18,7 @@ from advisor.report.summary.comparison_risks import (
     describe_risks,
 )
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
-from advisor.report.summary.trade_offs import describe_cost_change
+from advisor.report.wording.trade_offs import describe_cost_change
 from advisor.rules import Finding, Severity
 from advisor.rules.rule import PLACEHOLDER_RULES
 from advisor.text import format_count, format_dollar_change, join_words

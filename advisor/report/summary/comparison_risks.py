@@ -11,12 +11,12 @@ from advisor.evaluate import Evaluation
 from advisor.model.text import printable
 from advisor.recommend.ranking.requirements import REGULATED
 from advisor.report.summary.comparison_rows import MAX_VALUE_LENGTH
-from advisor.report.summary.trade_offs import describe_outcome
 from advisor.report.wording.scenario_outcomes import (
     explain_change_with_cause,
     explain_changes,
     name_times,
 )
+from advisor.report.wording.trade_offs import describe_outcome
 from advisor.scenarios import Outcome, ScenarioChange, ScenarioResult
 from advisor.scenarios.outcomes import choose_leading_impact
 from advisor.text import format_count, join_words

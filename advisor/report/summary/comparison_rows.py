@@ -8,8 +8,8 @@ from typing import Final, NamedTuple
 from advisor.compare import find_scenario_differences
 from advisor.evaluate import Evaluation
 from advisor.report.layout.screen import Cell, Style
-from advisor.report.summary.trade_offs import describe_outcome
 from advisor.report.wording.scenarios import describe_impact, name_failure
+from advisor.report.wording.trade_offs import describe_outcome
 from advisor.rules import Severity
 from advisor.scenarios import Outcome, ScenarioId, ScenarioResult
 from advisor.scenarios.failure_tolerance import Tolerance, measure_tolerance

@@ -22,7 +22,6 @@ from advisor.report.summary.comparison_rows import build_scenario_row
 from advisor.report.summary.findings import describe_problem, format_finding, format_location
 from advisor.report.summary.markdown import format_markdown_table
 from advisor.report.summary.total_caveats import describe_incomplete_prices
-from advisor.report.summary.trade_offs import describe_cost_and_scenario_change
 from advisor.report.wording import downtime
 from advisor.report.wording.fields import name_setting
 from advisor.report.wording.findings import finding_data
@@ -36,6 +35,7 @@ from advisor.report.wording.gaps import (
 from advisor.report.wording.repairs import describe_rollout, value_text
 from advisor.report.wording.scenarios import scenario_data
 from advisor.report.wording.totals import describe_compared_totals, format_total, total_data
+from advisor.report.wording.trade_offs import describe_cost_and_scenario_change
 from advisor.rules import Finding, Severity
 from advisor.text import (
     capitalize_first,

@@ -14,7 +14,6 @@ from advisor.plan.components.monitoring import measure_monitored_size
 from advisor.recommend.ranking.cost_change import compute_cost_change
 from advisor.report.summary.comparison_costs import build_caveat_rows
 from advisor.report.summary.total_caveats import sum_manual_charges
-from advisor.report.summary.trade_offs import describe_cost_change
 from advisor.report.wording.totals import (
     append_exclusions,
     describe_assumed_usage,
@@ -23,6 +22,7 @@ from advisor.report.wording.totals import (
     serialize_assumed_usage,
     total_data,
 )
+from advisor.report.wording.trade_offs import describe_cost_change
 from advisor.tui.rendering.summary import render_requirements, render_summary, render_summary_line
 from tests.support.dates import TODAY
 from tests.support.tables import EKS, KUBEADM_STACK, build_design, named_cases, sizes

@@ -10,7 +10,7 @@ from advisor.report.comparison import comparison_data
 from advisor.report.record import RecordContext, build_decision_record, markdown
 from advisor.report.summary.comparison_costs import build_cost_row
 from advisor.report.summary.comparison_rows import build_scenario_rows
-from advisor.report.summary.trade_offs import describe_cost_change, describe_scenario_differences
+from advisor.report.wording.trade_offs import describe_cost_change, describe_scenario_differences
 
 
 @pytest.fixture(scope="module")

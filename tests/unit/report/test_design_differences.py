@@ -7,12 +7,12 @@ import pytest
 from advisor import presets
 from advisor.model import paths
 from advisor.recommend import layouts
-from advisor.report.summary.trade_offs import describe_cost_change, explain_scenario_differences
 from advisor.report.wording.designs import (
     describe_backends,
     describe_network_savings,
     list_network_savings,
 )
+from advisor.report.wording.trade_offs import describe_cost_change, explain_scenario_differences
 from advisor.tui.decision.consequences import list_consequences
 from tests.unit.recommend.records import eks, option_row, sketch
 

@@ -84,8 +84,8 @@ def _describe_dependent_changes(row: OptionRow) -> str:
     named = [f"{c.title}: {c.after}" for c in changes]
     if len(changes) > _MAX_CHANGES_IN_FULL:
         del named[_MAX_CHANGES:]
-    if others := len(changes) - len(named):
-        named.append(format_count(others, "other setting"))
+    if rest := len(changes) - len(named):
+        named.append(format_count(rest, "other setting"))
     return join_words(named) if named else ""
 
 

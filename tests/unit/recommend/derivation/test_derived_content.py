@@ -9,7 +9,7 @@ from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.recommend.answers.applying import get_question
 from advisor.recommend.ranking.preferences import build_preference_facts, get_preference
-from advisor.report.summary.trade_offs import describe_scenario_differences
+from advisor.report.wording.trade_offs import describe_scenario_differences
 from advisor.savings import SavingKind
 from advisor.scenarios.changes import list_regressions
 from advisor.session import Session

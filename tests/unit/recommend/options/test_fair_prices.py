@@ -130,6 +130,9 @@ def test_the_row_and_compare_both_give_the_part_of_the_workers(engine):
     amounts = {each.text.partition(":")[0]: each.label.text for each in table.summaries[1].remarks}
     assert f"${own + workers}/month more" in table.summaries[1].lead
     # As in its table, Compare lists GuardDuty and the Auto Mode fee apart from the nodes.
+    of_workers = ("Worker nodes", "GuardDuty", "EKS Auto Mode fee")
+    parts = [part.dollars for part in row.difference.price_parts if part.label in of_workers]
+    assert 0 <= workers - sum(parts) < 5  # the row adds the logs and traffic of the new nodes
     costs = {
         each.label: each.cells[1].text for each in build_cost_rows([row.baseline, row.evaluation])
     }
