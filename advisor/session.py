@@ -6,7 +6,7 @@ This module has no user interface code. The wizard, the ``ask`` command and test
 from __future__ import annotations
 
 from collections import OrderedDict
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field, replace
@@ -383,11 +383,6 @@ class Session:
     def is_fixed(self, decision: Decision, pool: str | None = None) -> bool:
         """Return whether the question was answered with ``fix``."""
         return (decision.id, pool) in self._context.fixed
-
-    def sort_as_fixed(self, questions: Iterable[Decision]) -> list[Decision]:
-        """Return those of the cluster's questions that are fixed, in the order of their answers."""
-        by_key = {(decision.id, None): decision for decision in questions}
-        return [by_key[key] for key in self._context.fixed if key in by_key]
 
     def keep_node_counts(self, *names: str) -> None:
         """Treat the counts of these node groups, or of all, as set by the user."""

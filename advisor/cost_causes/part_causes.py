@@ -87,7 +87,10 @@ def explain_parts(
     leading = parts_with_total[:1]
     shown = [*leading, *(part for part in large if part not in leading)][:limit]
     if with_workers:
-        shown += [part for part in parts if _is_for_workers(part) and part not in shown]
+        # No part may be left to the remainder while a smaller one is named.
+        least = min((p.spread for p in parts if _is_for_workers(p) or p in shown), default=0)
+        larger = [part for part in parts[: limit + 1] if part.spread > least]
+        shown += [p for p in parts if (p in larger or _is_for_workers(p)) and p not in shown]
     return tuple(
         ExplainedPart(
             part.label,

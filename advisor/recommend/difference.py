@@ -89,12 +89,18 @@ class Difference:
 
     @property
     def new_problems(self) -> tuple[Finding, ...]:
-        """The first of the ``new_findings`` of each rule that is an error or a warning."""
+        """One finding for each new error or warning. A warning that becomes an error is new."""
+        errors = {each.rule for each in self.before.findings.fired if _is_error(each)}
+        raised = (f for f in self.after.findings.fired if _is_error(f) and f.rule not in errors)
         first: dict[str, Finding] = {}
-        for finding in self.new_findings:
+        for finding in (*raised, *self.new_findings):
             if finding.severity is not Severity.ADVICE:
                 first.setdefault(finding.rule, finding)
         return tuple(first.values())
+
+
+def _is_error(finding: Finding) -> bool:
+    return finding.severity is Severity.ERROR
 
 
 def sort_scenario_changes(

@@ -1,10 +1,15 @@
 """``ask``, the wizard and Compare name or count everything that an answer changes."""
 
+import os
 import random
 import re
+import subprocess
+import sys
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from types import SimpleNamespace
 from typing import NamedTuple
 
 import pytest
@@ -139,7 +144,8 @@ def check_ask(text, difference):
     def is_named(entry):
         return any(re.match(rf"{re.escape(entry.title)}(: |  )", line) for line in starts)
 
-    unnamed = [entry for entry in (*answers, *others) if not is_named(entry)]
+    named = {field for entry in others if is_named(entry) for field in entry.fields}
+    unnamed = [e for e in (*answers, *others) if not (is_named(e) or e.fields <= named)]
     assert len(unnamed) == count_rest(text, "setting")
     assert not [e for e in unnamed if e in answers or e in list_safeguards(difference)]
     assert not [entry for entry in unnamed if entry.path.startswith("nodes.")]
@@ -242,3 +248,56 @@ def test_an_answer_says_what_follows_from_it(run, home, kind, question, value, e
     mode = "--recommended --keep-answers" if question == "environment" else "--no-input"
     done = check_edit(run, home, kind, Edit(find_question(question), value), mode)
     assert re.search(expected, done.out)
+
+
+def ask(run, kind, *options):
+    DesignStore().save("before", build_design(kind))
+    return " ".join(run("ask", "before", "--name", "after", "--no-input", *options).out.split())
+
+
+def test_a_long_allowlist_is_shown_whole_and_once(run):
+    cidrs = [*(f"8.8.{number}.0/24" for number in range(12)), "0.0.0.0/0"]
+    text = ask(run, "eks", "--answer", f"api-ranges={','.join(cidrs)}")
+    assert f"-> {', '.join(cidrs)} Cost: " in text
+
+
+def test_confirming_an_assumption_names_the_problem_that_it_reveals(run, tmp_path):
+    (file := tmp_path / "cluster.yaml").write_text(
+        "apiVersion: eksctl.io/v1alpha5\nkind: ClusterConfig\n"
+        "metadata: {name: shop, region: eu-west-1}\n"
+        "managedNodeGroups: [{name: web, privateNetworking: true}]\n"
+    )
+    options = ("--name", "after", "--answer", "environment=production", "--no-input")
+    text = run("ask", str(file), *options).out
+    assert re.search(r"replace an assumption[\s\S]*warning +NET-021", text)
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ("dev --region us-east-1", "Region  eu-central-1 -> us-east-1"),
+        ("eks-standard --sibling staging --answer cni=calico", "CNI: Amazon VPC CNI -> Calico"),
+    ],
+)
+def test_other_ways_to_edit_are_accounted_for_too(run, options, expected):
+    text = run("ask", *options.split(), "--name", "after", "--no-input").out
+    assert " ".join(expected.split()) in " ".join(text.split())
+    assert "\nCost: $" in text
+
+
+def test_a_warning_that_becomes_an_error_is_new():
+    after = get_context().evaluate(presets.load("2016-single-master"))
+    error = next(each for each in after.findings.fired if each.severity is Severity.ERROR)
+    fired = [replace(each, severity=Severity.WARNING) for each in after.findings.fired]
+    before = SimpleNamespace(findings=SimpleNamespace(fired=fired))
+    assert error in Difference(before, after).new_problems
+    assert Difference(after, after).new_problems == ()
+
+
+def test_an_edit_is_saved_even_if_its_output_is_not_read(home):
+    reader, writer = os.pipe()
+    os.close(reader)
+    command = "-m advisor ask dev --name after --answer nat=none --no-input"
+    subprocess.run([sys.executable, *command.split()], stdout=writer, check=False)
+    os.close(writer)
+    assert DesignStore(home).load("after").design.network.nat.mode == "none"

@@ -126,8 +126,7 @@ def ask(
     from advisor.cli.creating.dialogue import DialogueOutcome
     from advisor.inputs import InputKind
 
-    pairs = [_split_answer(answer) for answer in answers]
-    asks = not (no_input or recommended)
+    pairs, asks = [_split_answer(answer) for answer in answers], not (no_input or recommended)
     _reject_stdin(design, files, vpc, asks=asks)
     _reject_copy_in_place(name, sibling, in_place=in_place)
     start, store = design or "ha-kops", DesignStore()
@@ -156,15 +155,17 @@ def ask(
     is_adapted = bool(region or workload or files) and adapted != initial
     defaults = PresetDefaults(cluster.context, pairs) if is_preset and not no_defaults else None
     adapted = defaults.apply(adapted) if defaults else adapted
+    # A preset's newer Kubernetes version and the company's defaults are no edit.
+    before = adapted if is_preset and not is_adapted else initial
     session = _start_session(
         cluster, adapted, keep_answers, recommended, has_only_prompts=asks and not pairs
     )
     pairs = _enter_vpc(session, selection, pairs) if selection else pairs
     # A preset's values are not the user's answers.
     applied = apply_answers(session, pairs, recommended, keep_answers and not is_preset)
-    intro, ending = f"Editing design {initial.name}, based on {start}.", DialogueOutcome.DONE
+    ending = DialogueOutcome.DONE
     if asks:
-        ending = _run_dialogue(session, adapted, intro, applied.fields, every=every)
+        ending = _run_dialogue(session, adapted, start, applied.fields, every=every)
     is_new = target.saved is None and (ending is DialogueOutcome.DONE or bool(pairs))
     if ending is DialogueOutcome.GIVEN_UP:
         print_status("Nothing was saved.")
@@ -172,16 +173,7 @@ def ask(
         print_remaining_advice(applied)
         print_status("No changes to save.")
     else:
-        # Adapting a preset is no edit, and has been reported already.
-        _save_edit(
-            session,
-            adapted if is_preset else initial,
-            applied,
-            target,
-            store,
-            defaults,
-            is_preset=is_preset,
-        )
+        _save(session, (before, applied), target, store, defaults, is_preset=is_preset)
         print_cautions(adapted, session.design, reference, applied, is_preset=is_preset)
     if save_defaults:
         _save_defaults(session.design, store, ending)
@@ -191,13 +183,13 @@ def ask(
 
 
 def _run_dialogue(
-    session: Session, opened: Design, intro: str, answered: set[str], *, every: bool
+    session: Session, opened: Design, start: str, answered: set[str], *, every: bool
 ) -> DialogueOutcome:
     """Ask the questions, and add the fields that the user sets to ``answered``."""
     from advisor.cli.creating.dialogue import Dialogue
 
     dialogue = Dialogue(session, session.catalog, every=every)
-    ending = dialogue.run(intro)
+    ending = dialogue.run(f"Editing design {opened.name}, based on {start}.")
     answered.update(dialogue.answered)
     # The dialogue asks for the budget before the pods, which it must select for.
     is_new = session.design.goals.monthly_budget_usd != opened.goals.monthly_budget_usd
@@ -219,6 +211,7 @@ def _finish_sibling(
     from advisor.actions.designs import SaveTarget
     from advisor.actions.recommend import fix_answers, start_session
     from advisor.actions.sibling import list_own_questions
+    from advisor.cli.creating.ask_edit import AppliedAnswers
     from advisor.cli.creating.dialogue import Dialogue, DialogueOutcome
 
     name, store, ending = start.sibling.name, DesignStore(), DialogueOutcome.DONE
@@ -227,14 +220,17 @@ def _finish_sibling(
         pairs = _enter_vpc(session, selection, pairs)
     elif region:
         pairs = [*pairs, ("region", region)]
-    fix_answers(session, pairs, session.catalog)
+    applied = AppliedAnswers(fix_answers(session, pairs, session.catalog), {}, None)
     if asks:
         dialogue = Dialogue(session, session.catalog, every=False, only=list_own_questions())
         ending = dialogue.run(f"{name} does not copy these answers from {start.original.name}.")
+        applied.fields.update(dialogue.answered)
     if ending is DialogueOutcome.GIVEN_UP:
         print_status("Nothing was saved.")
     else:
-        _save(session, SaveTarget(name, None), store, (), is_preset=False)
+        _save(
+            session, (start.sibling, applied), SaveTarget(name, None), store, None, is_preset=False
+        )
         print_sibling_notes(start, session.design)
     if save_defaults:
         _save_defaults(session.design, store, ending)
@@ -411,44 +407,31 @@ def _reject_stdin(
         )
 
 
-def _save_edit(
+def _save(
     session: Session,
-    before: Design,
-    applied: AppliedAnswers,
+    edit: tuple[Design, AppliedAnswers],
     target: SaveTarget,
     store: DesignStore,
     defaults: PresetDefaults | None,
     *,
     is_preset: bool,
 ) -> None:
+    """Save, and say what has changed since the design in ``edit``, and what is still missing."""
     from advisor.cli.creating.ask_edit import print_difference
-
-    if defaults:
-        session.amend(defaults.finish(session.design))
-    named = print_difference(session, before, applied, target.reference)
-    _save(session, target, store, named, is_preset=is_preset)
-
-
-def _save(
-    session: Session,
-    target: SaveTarget,
-    store: DesignStore,
-    named: Sequence[Finding],
-    *,
-    is_preset: bool,
-) -> None:
-    """Save, and say what the design still lacks. The ``named`` problems have had their command."""
     from advisor.cli.creating.dialogue import summarize_design_status
     from advisor.model.queries.api_access import describe_allowlist_fault
     from advisor.plan.addresses.table import build_address_table
     from advisor.recommend.answers.estimates import mark_default_estimates
 
+    if defaults:
+        session.amend(defaults.finish(session.design))
     # The folder of an earlier release has no design file yet, and so no digest.
     digest = target.saved.digest if target.saved and target.saved.digest else None
     design = session.design
     if is_preset:
         design = mark_default_estimates(design, session.catalog)
     saved = store.save(target.reference, design, expected=digest)
+    named = print_difference(session, *edit, target.reference)  # only now, as stdout may be closed
     print_status(
         f"Saved {saved.path}. To check it, run: k8s-advisor check {shlex.quote(target.reference)}"
     )

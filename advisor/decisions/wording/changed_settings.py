@@ -19,8 +19,9 @@ from advisor.text import join_first
 
 NOT_APPLICABLE: Final = "does not apply"
 _MAX_NAMED_ITEMS: Final = 3
-_MAX_NAMED_ENTRIES: Final = 12
-_MAX_ENTRIES_LENGTH: Final = 2_000
+_MAX_NAMED_ENTRIES: Final = 40
+"""The longest allowlist that EKS takes."""
+_MAX_TEXT_LENGTH: Final = 1_000
 _LIST_ITEM: Final = re.compile(r"([^\[]+)\[([^\]]*)\]")
 _ACCESS_FIELDS: Final = (
     "control_plane.api_scheme",
@@ -135,7 +136,7 @@ def _find_whole_answer(path: str) -> str | None:
 
 
 def _describe_items(path: str, removed: list[str], added: list[str]) -> ChangedSetting:
-    text = printable(_join_entries(removed, added, _MAX_NAMED_ITEMS), _MAX_ENTRIES_LENGTH)
+    text = printable(_join_entries(removed, added, _MAX_NAMED_ITEMS), _MAX_TEXT_LENGTH)
     return ChangedSetting(path, name_setting(path), "", text, frozenset({path}))
 
 
@@ -148,7 +149,7 @@ def _describe_field(
     old = _label_side(path, values[0], before, after)
     new = _label_side(path, values[1], after, before)
     if entries := describe_changed_entries(path, *values) or _describe_entries(path, *values):
-        old, new = "", printable(entries, _MAX_ENTRIES_LENGTH)
+        old, new = "", printable(entries, _MAX_TEXT_LENGTH)
     elif old == new:
         old, new = "", "changed"
     return ChangedSetting(path, title, old, new, frozenset({field}))
@@ -176,4 +177,4 @@ def _label_side(path: str, value: object, design: Design, other: Design) -> str:
     is_other_platform = design.control_plane.managed != other.control_plane.managed
     if is_other_platform and question and question.applies(other) and not question.applies(design):
         return NOT_APPLICABLE
-    return qualify_answer(design, path, label_value(path, value))
+    return qualify_answer(design, path, label_value(path, value, _MAX_TEXT_LENGTH))

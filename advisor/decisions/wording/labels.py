@@ -35,14 +35,14 @@ def label(path: str, value: Value) -> str:
     return _format_single_value(decision, value)
 
 
-def label_value(path: str, value: Value) -> str:
+def label_value(path: str, value: Value, limit: int = _MAX_VALUE_LENGTH) -> str:
     """Return a plain value of the field at ``path`` in the words of its question."""
     decision = find_decision_by_path(path)
     if value is None:
         options = decision.options if decision else ()
         return next((option.label for option in options if option.value is None), "not set")
     text = label(path, value) if decision else _spell_value(path, value)
-    return printable(text, _MAX_VALUE_LENGTH)
+    return printable(text, limit)
 
 
 def _spell_value(path: str, value: Value) -> str:

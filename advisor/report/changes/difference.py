@@ -12,7 +12,9 @@ from advisor.report.layout.columns import GAP
 from advisor.report.layout.screen import Cell, Screen, Style
 from advisor.report.wording.scenarios import describe_change
 from advisor.report.wording.totals import explain_unknown_difference
+from advisor.report.wording.trade_offs import describe_outcome
 from advisor.rules import Finding, RuleBook, Severity
+from advisor.scenarios import ScenarioChange
 from advisor.text import (
     format_count,
     format_dollar_change,
@@ -45,15 +47,22 @@ def format_difference(
     own = [setting for setting in others if setting.concerns(answered)]
     unstated = set(answered).difference(*(setting.fields for setting in own))
     own = [*(answer for answer in answers if answer.concerns(unstated)), *own]
+    # A main answer that only sums up the user's own settings would repeat them.
+    repeats = [answer for answer in answers if answer.fields <= set(answered)]
     notes = _assign_reasons((*others, *answers), reasons or {})
     lines = []
     for setting in own:
         lines += screen.wrap(_add_reason(setting.describe(), notes.get(setting)), hanging=_INDENT)
-    if rows := _list_setting_rows(difference, own, notes):
+    if rows := _list_setting_rows(difference, [*own, *repeats], notes):
         lines += ["This also changes:" if own else "This changes:"]
         titles = min(_MAX_TITLE_WIDTH, screen.width * 2 // 5, max(len(title) for title, _ in rows))
         widths = (titles, screen.width - titles - len(_INDENT) - len(GAP))
         lines += screen.format_table((), rows, indent=_INDENT, widths=widths)
+    if (
+        not lines
+        and difference.before.design.origin.assumed != difference.after.design.origin.assumed
+    ):
+        lines = screen.wrap("No value changes, but your answers replace an assumption.")
     if not lines:
         return []
     return [
@@ -118,9 +127,19 @@ def _format_price(difference: Difference, screen: Screen) -> list[str]:
 
 
 def _format_failures(difference: Difference, screen: Screen) -> list[str]:
-    texts = shorten_list(list(map(describe_change, difference.scenario_changes)), _MAX_FAILURES)
+    described = [_describe_failure(change, difference) for change in difference.scenario_changes]
+    texts = shorten_list(described, _MAX_FAILURES)
     lines = [line for text in texts for line in screen.wrap(text, indent=_INDENT, hanging=_INDENT)]
     return ["Failure scenarios:", *lines] if lines else []
+
+
+def _describe_failure(change: ScenarioChange, difference: Difference) -> str:
+    """Say how many workloads fail, if some do so whatever the nodes are."""
+    old = describe_outcome(change.before, difference.before.scenarios)
+    new = describe_outcome(change.after, difference.after.scenarios)
+    if old == new or not (change.before.unprotected or change.after.unprotected):
+        return describe_change(change)
+    return f"{change.scenario.short_title}: {old} -> {new}"
 
 
 def _format_problems(difference: Difference, screen: Screen) -> list[str]:

@@ -84,7 +84,7 @@ def _iter_price_remarks(difference: Difference, name: str, baseline: str) -> Ite
             yield Remark(Cell("Also:"), text, is_minor=True)
     if parts and (rest := change.whole_dollars - sum(part.dollars for part in parts)):
         yield Remark(Cell(format_dollar_change(rest)), "Everything else.")
-    if change.usd is None and difference.before.bill.omits_same_items(difference.after.bill):
+    if difference.before.bill.omits_same_items(difference.after.bill):
         for label, charges in (("+usage", change.added), ("-usage", change.removed)):
             if charges:
                 yield Remark(Cell(label), f"Not priced: {join_words(charges)}.")
@@ -100,7 +100,7 @@ def _iter_trade_offs(explanation: Explanation, name: str, baseline: str) -> Iter
     doubt = ", as far as their outcomes are known" if explanation.risks.unknown else ""
     if dollars > 0 and not (gains or explanation.gains.undecided):
         gains = [f"None in the failure scenarios{doubt}."]
-    if dollars < 0 and not (risks or _list_real_rules(difference)):
+    if dollars <= 0 and not (risks or _list_real_rules(difference)):
         risks = [f"None in the failure scenarios{doubt}."]
     sides = [(RISK, risks), (GAIN, gains)]
     is_gain_first = explanation.gains.weight > explanation.risks.weight
@@ -120,14 +120,10 @@ def iter_problem_remarks(problems: Sequence[Finding]) -> Iterator[Remark]:
     """Name every error and the first warnings, and count the other warnings."""
     errors = [each for each in problems if each.severity is Severity.ERROR]
     warnings = [each for each in problems if each not in errors]
-    real = [each for each in warnings if each.rule not in PLACEHOLDER_RULES]
-    named = [name_rule(each) for each in real[: 1 if errors else _MAX_WARNINGS]]
-    rest = len(warnings) - len(named)
-    if named and rest:
+    warnings.sort(key=lambda finding: finding.rule in PLACEHOLDER_RULES)
+    named = [name_rule(each) for each in warnings[: 1 if errors else _MAX_WARNINGS]]
+    if rest := len(warnings) - len(named):
         named[-1] += f", and {format_count(rest, 'more warning')}"
-    elif rest:
-        rules = ", ".join(each.rule for each in warnings)
-        named = [f"{format_count(rest, 'placeholder')} to fill in ({rules})"]
     yield from (Remark(_ERROR, f"{name_rule(each)}.") for each in errors)
     yield from (Remark(_WARNING, f"{text}.") for text in named)
 

@@ -28,6 +28,8 @@ def describe_risks(explanation: Explanation, baseline: str) -> list[str]:
     """Return what the design risks that the baseline does not."""
     risks, before = explanation.risks, explanation.difference.before
     texts = list(_iter_protections(risks, baseline))
+    if risks.tolerates_fewer_failures:
+        texts.append("Its control plane survives the loss of fewer nodes.")
     if risks.lost_capabilities:
         texts.append(f"Unlike in {baseline}, {join_words(risks.lost_capabilities)}.")
     if risks.own_components:
@@ -57,8 +59,12 @@ def describe_gains(explanation: Explanation, name: str, baseline: str) -> list[s
     """Return what the design avoids of the baseline's risks."""
     gains, after = explanation.gains, explanation.difference.after
     texts = list(_iter_protections(gains, name))
+    if gains.tolerates_fewer_failures:
+        texts.append("Its control plane survives the loss of more nodes.")
     if gains.lost_capabilities:
-        texts.append(f"Only in {baseline}, {join_words(gains.lost_capabilities)}.")
+        texts.append(
+            f"It avoids a risk of {baseline}, where {join_words(gains.lost_capabilities)}."
+        )
     if gains.own_components:
         texts.append(f"Your team need not manage {_name_components(gains, 'or')}.")
     if gains.has_more_spot:
@@ -114,8 +120,6 @@ def _iter_protections(risks: Risks, owner: str) -> Iterator[str]:
         yield f"Only {owner} backs up its {join_words(risks.lost_backups)}{copies}."
     elif risks.lacks_backup_copies:
         yield f"Only {owner} copies its backups to another Region."
-    if risks.tolerates_fewer_failures:
-        yield f"The control plane of {owner} survives more node failures at once."
 
 
 def _name_or_count(results: Sequence[ScenarioResult], qualifier: str = "") -> str:
