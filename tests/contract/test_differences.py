@@ -181,7 +181,8 @@ def check_compare(text, difference):
     answers, others = difference.settings
     entries, text = (*answers, *others), " ".join(text.split())
     safeguards = list_safeguards(difference)
-    assert not [e for e in safeguards if e.title not in text]
+    # The end of a long title can wrap to below its row.
+    assert not [e for e in safeguards if " ".join(e.title.split()[:3]) not in text]
     assert not any(e.title == "Nodes" for e in answers) or " Nodes " in text
     if any(entry.title not in text for entry in entries):
         assert count_rest(text, "difference")

@@ -17,8 +17,8 @@ home, run = cli.home, cli.run
 WIDTH, HEIGHT, FIRST_FINDING, NOTES = 120, 40, 8, 3
 FINDING = re.compile(r"(ERROR|WARN|INFO) ")
 ALWAYS_NAMED = re.compile(
-    r"(?ms)^ERROR .*?\n\n|^(?: +Error|Also different or unknown|The node groups also differ in"
-    r"|Likewise): [^\n]*\n(?:  [^\n:]+\n)*"
+    r"(?ms)^ERROR .*?\n\n|^(?: +Error|Also different or unknown|Also different in the nodes)"
+    r": [^\n]*\n(?:  [^\n:]+\n)*"
 )
 """Errors, and differences in access, backups and nodes, are named however many there are."""
 

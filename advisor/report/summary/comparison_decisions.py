@@ -34,6 +34,8 @@ _IN_NODES_ROW: Final = frozenset(
     f"{NODE_GROUPS}[].{field}" for field in ("name", "instance_types", "desired", "spot_percent")
 )
 _NODES_LEAD: Final = "Also different in the nodes"
+_MAX_NOTE_LENGTH: Final = 210
+"""Three lines at 80 columns."""
 _MAX_VITAL_ROWS: Final = 9
 """If the table would have more answers, reversible vital settings are only named below it."""
 _MAX_ANSWER_ROWS: Final = 6
@@ -106,11 +108,18 @@ def _build_other_rows(
 
 
 def name_vital_settings(rows: Sequence[TableRow]) -> list[str]:
-    """Name the ``vital`` rows in a sentence for the nodes, and one for the rest."""
+    """Name the ``vital`` rows in short paragraphs."""
     others = [row.label for row in rows if not row.path.startswith(NODE_GROUPS)]
     fields = dict.fromkeys(row.path for row in rows if row.path.startswith(NODE_GROUPS))
     lists = {"Also different or unknown": others, _NODES_LEAD: list(map(name_setting, fields))}
-    return [f"{lead}: {', '.join(titles)}." for lead, titles in lists.items() if titles]
+    notes: list[str] = []
+    for lead, titles in lists.items():
+        for position, title in enumerate(titles):
+            if position and len(notes[-1] + title) < _MAX_NOTE_LENGTH:
+                notes[-1] += f", {title}"
+            else:
+                notes.append(f"{lead}: {title}")
+    return [f"{note}." for note in notes]
 
 
 def _differs_beyond_marks(texts: Sequence[str]) -> bool:

@@ -100,7 +100,8 @@ def _iter_trade_offs(explanation: Explanation, name: str, baseline: str) -> Iter
     doubt = ", as far as their outcomes are known" if explanation.risks.unknown else ""
     if dollars > 0 and not (gains or explanation.gains.undecided):
         gains = [f"None in the failure scenarios{doubt}."]
-    if dollars <= 0 and not (risks or _list_real_rules(difference)):
+    is_alike = not (dollars or gains or explanation.gains.undecided)
+    if (dollars < 0 or is_alike) and not (risks or _list_real_rules(difference)):
         risks = [f"None in the failure scenarios{doubt}."]
     sides = [(RISK, risks), (GAIN, gains)]
     is_gain_first = explanation.gains.weight > explanation.risks.weight

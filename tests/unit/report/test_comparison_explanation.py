@@ -668,20 +668,23 @@ def test_totals_that_omit_different_items_get_no_amounts():
 @pytest.mark.slow
 def test_the_lead_has_the_amount_and_the_baseline():
     assert list_paragraphs(build({}), build(ONE_NAT))[0] == "b costs $81/month less than a (-3%)."
-    assert list_paragraphs(build({}), build({})) == ["b costs the same as a."]
+    assert list_paragraphs(build({}), build({})) == [
+        "b costs the same as a.",
+        "Risk: None in the failure scenarios.",
+    ]
 
 
 @named_cases(
     "designs, parts",
     {
-        "minor parts are left to the table": (({}, nodes(12)), [WORKERS]),
+        "of the minor parts, only the fees of nodes": (({}, nodes(12)), [WORKERS, "GuardDuty"]),
         "a part that goes against the total": (
             (nodes(6, "m6i.xlarge"), ONE_NAT | nodes(7, "m6i.xlarge")),
-            [WORKERS, "NAT and egress"],
+            [WORKERS, "NAT and egress", "GuardDuty"],
         ),
         "the same parts among several designs": (
             (nodes(6, "m6i.xlarge"), ONE_NAT | nodes(7, "m6i.xlarge"), {}),
-            [WORKERS, "NAT and egress"],
+            [WORKERS, "NAT and egress", "GuardDuty"],
         ),
     },
 )

@@ -175,7 +175,7 @@ def test_a_question_that_applies_to_one_preset_only_is_no_answer():
 def test_an_explanation_has_the_amounts_of_the_table():
     first, other = build({}), build(nodes(12))
     (explanation,) = explain({}, nodes(12))
-    (part,) = explanation.difference.price_parts
+    part = explanation.difference.price_parts[0]
     row = split_compared_costs([first, other])[0]
     assert part.usd == row.amounts[1] - row.amounts[0]
     assert part.dollars == row.dollars[1] - row.dollars[0]
@@ -292,7 +292,7 @@ def test_after_a_tie_the_differences_count_from_one_of_the_best():
     table = build_table(ONE_NAT, {}, {})
     assert table.headline.endswith("cost the same. No other design is better.")
     assert list(table.summaries) == [0, 2]
-    assert table.summaries[2].list_paragraphs() == ["c costs the same as b."]
+    assert table.summaries[2].lead == "c costs the same as b."
 
 
 def test_a_budget_is_met_missed_unknown_or_not_set():
