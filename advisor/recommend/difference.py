@@ -23,7 +23,6 @@ from advisor.recommend.main_answers import AnswerComparison, compare_main_answer
 from advisor.recommend.ranking.cost_change import (
     CostChange,
     compute_cost_change,
-    have_same_workers,
 )
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioChange, ScenarioId, list_differences
@@ -66,7 +65,7 @@ class Difference:
     @cached_property
     def price_parts(self) -> tuple[ExplainedPart, ...]:
         """The largest causes of ``cost_change``, and the workers if they differ."""
-        is_same = have_same_workers(self.before.design, self.after.design)
+        is_same = self.before.design.nodes == self.after.design.nodes
         return explain_parts(self.before, self.after, _MAX_PRICE_PARTS, with_workers=not is_same)
 
     @cached_property

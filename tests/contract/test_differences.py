@@ -20,7 +20,7 @@ from advisor.decisions.lookup.question_names import find_question
 from advisor.decisions.lookup.typed_values import format_answer
 from advisor.decisions.needs.declarations import NEEDS
 from advisor.decisions.route import get_screen_title
-from advisor.decisions.wording.field_titles import generalize_path
+from advisor.decisions.wording.field_titles import generalize_path, name_field
 from advisor.formats.writing import export
 from advisor.model import paths
 from advisor.model.derived_fields import DESCRIPTIVE_FIELDS
@@ -184,7 +184,7 @@ def check_compare(text, difference):
     # The end of a long title can wrap to below its row.
     assert not [e for e in safeguards if " ".join(e.title.split()[:3]) not in text]
     assert not any(e.title == "Nodes" for e in answers) or " Nodes " in text
-    if any(entry.title not in text for entry in entries):
+    if any(e.title not in text and name_field(e.path) not in text for e in entries):
         assert count_rest(text, "difference")
     unlisted = [f for rule, f in list_new_problems(difference).items() if rule not in text]
     assert len(unlisted) <= count_rest(text, "warning")
