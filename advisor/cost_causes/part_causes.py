@@ -64,6 +64,8 @@ class ExplainedPart(NamedTuple):
     causes: tuple[Cause, ...]
     dollars: int
     """``usd`` as the table shows it."""
+    is_minor: bool = False
+    """Whether it is listed only because it follows the worker nodes, as GuardDuty does."""
 
 
 def explain_parts(
@@ -86,25 +88,28 @@ def explain_parts(
     parts_with_total = [p for p in parts if (p.amounts[1] > p.amounts[0]) == is_costlier]
     leading = parts_with_total[:1]
     shown = [*leading, *(part for part in large if part not in leading)][:limit]
+    fees = []
     if with_workers:
-        # No part may be left to the remainder while a smaller one is named.
-        least = min((p.spread for p in parts if _is_for_workers(p) or p in shown), default=0)
+        nodes = [part for part in parts if part.label in (Category.NODES, SYSTEM_NODES)]
+        # No part may be left to the remainder while a smaller one is explained.
+        least = min((part.spread for part in (*shown, *nodes)), default=0)
         larger = [part for part in parts[: limit + 1] if part.spread > least]
-        shown += [p for p in parts if (p in larger or _is_for_workers(p)) and p not in shown]
+        shown += [part for part in parts if part in (*larger, *nodes) and part not in shown]
+        fees = [part for part in parts if _is_for_workers(part) and part not in shown]
     return tuple(
         ExplainedPart(
             part.label,
             part.amounts[1] - part.amounts[0],
             tuple(find_part_causes(part, first, other)),
             part.dollars[1] - part.dollars[0],
+            is_minor=part in fees,
         )
-        for part in shown
+        for part in (*shown, *fees)
     )
 
 
 def _is_for_workers(part: CostPart) -> bool:
-    is_own = (line.role is ResourceRole.WORKERS for lines in part.lines for line in lines)
-    return part.label == Category.NODES or all(is_own)
+    return all(line.role is ResourceRole.WORKERS for lines in part.lines for line in lines)
 
 
 def find_part_causes(part: CostPart, before: Evaluation, after: Evaluation) -> list[Cause]:

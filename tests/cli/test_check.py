@@ -125,7 +125,7 @@ def test_files_are_told_apart_by_their_path(run: Run, tmp_path: Path) -> None:
     ]
     assert sources == ["a.yaml", "b.yaml"]
     assert run("check", "-v", "a.yaml").out.startswith("a.yaml: ")
-    assert "Compared with a.yaml, b.yaml" in run("compare", "-v", "a.yaml", "b.yaml").out
+    assert "b.yaml costs the same as a.yaml" in run("compare", "-v", "a.yaml", "b.yaml").out
 
 
 @pytest.mark.slow(except_first=True)

@@ -247,6 +247,7 @@ SEARCHED = {
 }
 
 
+@pytest.mark.long(except_first=True)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "questions", [ANSWERED, SELECTED, SEARCHED], ids=["answered", "selected", "searched"]

@@ -116,7 +116,7 @@ def test_ask_offers_the_new_choice_and_recommended_takes_it(run, tmp_path):
     assert "--recommended" in kept.err
     assert "Cluster Autoscaler" in kept.err
     taken = run("ask", str(path), "--recommended")
-    assert "Node autoscaler: Karpenter -> Cluster Autoscaler" in " ".join(taken.out.split())
+    assert "Autoscaler Karpenter -> Cluster Autoscaler" in " ".join(taken.out.split())
     assert read_stored("karpenter", tmp_path).autoscaling.engine == "cluster-autoscaler"
 
 
@@ -151,7 +151,7 @@ def test_explore_keeps_the_nodes_on_every_platform_if_they_are_held(run):
 def test_ask_says_that_it_took_the_stack_and_what_that_lacks(run, tmp_path):
     answers = ("--answer", "etcd-topology=dedicated", "--no-input")
     path = shutil.copy(FOLDER / "kops.yaml", tmp_path)
-    assert "has never been booted on AWS" in run("ask", path, *answers).err
+    assert "has never been booted on AWS" in " ".join(run("ask", path, *answers).out.split())
     stack = read_stored("kops", tmp_path)
     assert (stack.provisioner.tool, stack.etcd.topology) == ("cloudformation", "dedicated")
     shutil.copy(FOLDER / "kops.yaml", tmp_path)

@@ -95,6 +95,7 @@ async def test_enter_alone_writes_a_draft_that_guesses_no_allowlist_or_domain(st
     )
 
 
+@pytest.mark.long
 async def test_typing_a_domain_restores_the_answers_that_no_domain_replaced(start):
     async with start(propose("eksctl", **{"load_balancing.dns": "manual"})) as user:
         await user.click("No domain yet", then="unencrypted HTTP")
@@ -131,6 +132,7 @@ async def test_an_allowlist_that_admits_no_client_is_explained_at_its_field(star
     assert design.control_plane.endpoint.public_cidrs == ("192.168.1.23/32",)
 
 
+@pytest.mark.long
 async def test_a_click_replaces_the_name_and_the_accepted_buckets_follow_it(start):
     async with start(propose()) as user:
         await user.fill({})
@@ -139,6 +141,7 @@ async def test_a_click_replaces_the_name_and_the_accepted_buckets_follow_it(star
         assert user.app.work.design.name == "web"
 
 
+@pytest.mark.long
 async def test_a_reopened_draft_keeps_its_name_and_nodes_by_default(start):
     write_draft(propose())
     async with start("out/") as user:
@@ -167,6 +170,7 @@ async def test_a_draft_that_was_not_created_gets_another_name_and_other_nodes(st
         assert "created?" not in screen_text(user.app), "the folder is complete"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("key", "name"), [("n", "shop"), ("y", "draft")])
 async def test_only_the_answer_frees_the_name_after_a_write(start, key, name):
     async with start(propose("eksctl")) as user:
@@ -191,6 +195,7 @@ async def test_a_tool_that_needs_subnet_ids_gets_them_from_the_form(start, tmp_p
         assert all(subnet.id for subnet in user.app.work.design.network.subnets)
 
 
+@pytest.mark.long
 async def test_a_pipe_gets_the_main_file_and_no_folder_is_written(start, tmp_path):
     async with start(propose(), export_target="kops") as user:
         assert "Folder" not in list_titles(user)
@@ -203,6 +208,7 @@ async def test_a_pipe_gets_the_main_file_and_no_folder_is_written(start, tmp_pat
     assert not list(tmp_path.glob("*-kops"))
 
 
+@pytest.mark.long
 async def test_the_details_are_one_key_or_one_click_away(start):
     async with start(propose()) as user:
         for key, label, title in (

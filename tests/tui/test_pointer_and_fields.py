@@ -32,7 +32,7 @@ def test_a_list_opens_around_its_cursor_and_scrolls_only_at_its_edges(cursor, vi
     assert find_visible_rows(range(20), cursor, 5, visible) == range(first, first + 5)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_a_field_that_enter_leads_to_takes_the_digits_of_the_tabs(start):
     async with start(propose()) as user:
         await open_question(user, "etcd-topology")
@@ -41,6 +41,7 @@ async def test_a_field_that_enter_leads_to_takes_the_digits_of_the_tabs(start):
         assert user.app.work.design.network.vpc_cidr == "34.21.0.0/16"
 
 
+@pytest.mark.long(except_first=True)
 @pytest.mark.slow
 @pytest.mark.parametrize(("question", "label"), [("zone-count", "2 AZs"), ("region", "eu-west-3")])
 async def test_one_click_selects_and_the_row_stays_under_the_pointer(start, question, label):
@@ -51,7 +52,7 @@ async def test_one_click_selects_and_the_row_stays_under_the_pointer(start, ques
         assert find_line(await wait_until_idle(user.pilot), f"● {label}") == line
 
 
-@pytest.mark.slow
+@pytest.mark.long
 async def test_the_kops_route_has_one_footer_and_no_empty_stop(start):
     async with start(propose()) as user:
         screen, stops, footers = await open_question(user, "zone-count"), [], set()
@@ -70,7 +71,7 @@ async def test_the_kops_route_has_one_footer_and_no_empty_stop(start):
 async def test_the_list_marks_what_an_option_and_then_the_answer_change(start):
     async with start(open_proposal(tool="kops", pods=60).design) as user:
         await open_question(user, "cni")
-        screen = await user.press("down", then="Answers (2 changed)")
+        screen = await user.press("down", then="Answers (3 changed)")
         assert "Preview" in screen.splitlines()[0]
         await user.pilot.resize_terminal(200, 55)
         screen = await wait_until_idle(user.pilot)

@@ -41,6 +41,7 @@ def route(request, catalog):
     return [(each, list(iter_previews(session, each, 0))[-1]) for each in written]
 
 
+@pytest.mark.long(except_first=True)
 @pytest.mark.parametrize("size", [SMALL, USUAL, WIDE], ids=["80x24", "120x40", "wide"])
 def test_each_option_shows_both_sides_uncut(route, size):
     for question, previews in route:

@@ -88,6 +88,7 @@ def used_before(compiled: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
         file.replace(compiled / file.name)
 
 
+@pytest.mark.long(except_first=True)
 @pytest.mark.usefixtures("used_before")
 @pytest.mark.parametrize(
     ("arguments", "unused"), COMMANDS, ids=[" ".join(arguments) for arguments, _ in COMMANDS]
@@ -111,6 +112,7 @@ def test_a_remembered_answer_needs_little_more_than_click(command: str, tmp_path
     assert loaded & (HEAVY | {"platformdirs", "pydantic", "yaml"}) == set()
 
 
+@pytest.mark.long(except_first=True)
 @pytest.mark.usefixtures("used_before")
 @pytest.mark.parametrize(
     ("arguments", "unused"),

@@ -74,7 +74,13 @@ def summarize_design(explanation: Explanation, name: str, baseline: str) -> Desi
 
 
 def _iter_price_remarks(difference: Difference, name: str, baseline: str) -> Iterator[Remark]:
-    change, parts = difference.cost_change, difference.price_parts
+    change = difference.cost_change
+    parts = [part for part in difference.price_parts if not part.is_minor]
+    fees = [
+        f"{format_dollar_change(part.dollars)} for {part.label}"
+        for part in difference.price_parts
+        if part.is_minor
+    ]
     for part in parts:
         amount = Cell(format_dollar_change(part.dollars))
         main, minor = part.causes[:_MAX_MAIN_REMARKS], part.causes[_MAX_MAIN_REMARKS:]
@@ -83,7 +89,8 @@ def _iter_price_remarks(difference: Difference, name: str, baseline: str) -> Ite
             text = f"{part.label}: {describe_causes(minor, name, baseline)}"
             yield Remark(Cell("Also:"), text, is_minor=True)
     if parts and (rest := change.whole_dollars - sum(part.dollars for part in parts)):
-        yield Remark(Cell(format_dollar_change(rest)), "Everything else.")
+        text = f"Everything else, including {join_words(fees)}." if fees else "Everything else."
+        yield Remark(Cell(format_dollar_change(rest)), text)
     if difference.before.bill.omits_same_items(difference.after.bill):
         for label, charges in (("+usage", change.added), ("-usage", change.removed)):
             if charges:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import TYPE_CHECKING, Final
 
+from advisor.model.derived_fields import NODE_GROUPS
 from advisor.recommend.answers.applying import Answer
 from advisor.recommend.difference import compare_settings
-from advisor.text import join_first
+from advisor.text import format_count, join_first
 from advisor.tui.questions.answer_rows import MORE
 
 if TYPE_CHECKING:
@@ -22,8 +23,11 @@ def list_changed_answers(before: Design, after: Design, catalog: Catalog) -> dic
     """Return the new text of each row that differs, by its title. ``MORE`` has the rest."""
     answers, others = compare_settings(before, after, catalog)
     changed = {answer.title: answer.after for answer in answers}
-    if others:
-        changed[MORE] = join_first([setting.title for setting in others], _MAX_TITLES)
+    titles = [setting.title for setting in others if not setting.concerns([NODE_GROUPS])]
+    if of_nodes := len(others) - len(titles):
+        titles.append(format_count(of_nodes, "node setting"))
+    if titles:
+        changed[MORE] = join_first(titles, _MAX_TITLES)
     return changed
 
 

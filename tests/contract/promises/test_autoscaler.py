@@ -376,4 +376,4 @@ def test_manifests_show_which_pods_use_local_storage(run, tmp_path, volume, uses
     deployment = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}}
     (file := tmp_path / "web.yaml").write_text(yaml.dump(deployment | {"spec": {"template": pod}}))
     text = run("propose", "--tool", "kops", "--load", str(file)).out
-    assert ("emptyDir and hostPath data" in " ".join(text.split())) != uses_disk
+    assert ("Pods can lose their emptyDir" in " ".join(text.split())) != uses_disk

@@ -10,6 +10,7 @@ import pytest
 
 from advisor import __version__
 from advisor.catalog import bundled
+from advisor.formats.aws.writing.stacks import template
 from advisor.formats.exporting.folder import list_files_with_readme
 from advisor.formats.writing import export
 from tests.support.access_designs import OIDC, ROLES
@@ -46,7 +47,9 @@ def export_lines(target, changes):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("target", PRESETS)
-def test_the_answers_change_the_export_as_recorded(target):
+def test_the_answers_change_the_export_as_recorded(target, monkeypatch):
+    # A condensed template would differ in every line.
+    monkeypatch.setattr(template, "_MAX_CONDENSED_BYTES", template.MAX_INLINE_BYTES)
     before, after = export_lines(target, ALB), export_lines(target, ALB | COMPANY)
     lines = []
     for path in sorted(before | after):

@@ -76,11 +76,10 @@ def show(*references):
 
 
 def test_the_price_comes_first_and_a_goal_before_a_rare_scenario():
-    workers, plane, fee, rest, first, *others = list_remarks(build_table(build(EKS), build(KOPS)))
+    workers, plane, rest, first, *others = list_remarks(build_table(build(EKS), build(KOPS)))
     assert workers.startswith("+$570 Worker nodes: ")
     assert plane == "+$228 Control plane: It pays for 3 x m6i.large instead of EKS."
-    assert fee.startswith("-$92 GuardDuty: ")
-    assert rest == "+$42 Everything else."
+    assert rest == "-$50 Everything else, including -$92 for GuardDuty."
     assert first == 'Gain: Only b meets the goal "API server flags or access to etcd".'
     assert any(text.startswith("Risk: Your team must also manage its control") for text in others)
 
