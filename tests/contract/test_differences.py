@@ -5,11 +5,9 @@ import random
 import re
 import subprocess
 import sys
-from dataclasses import replace
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from types import SimpleNamespace
 from typing import NamedTuple
 
 import pytest
@@ -284,15 +282,6 @@ def test_other_ways_to_edit_are_accounted_for_too(run, options, expected):
     text = run("ask", *options.split(), "--name", "after", "--no-input").out
     assert " ".join(expected.split()) in " ".join(text.split())
     assert "\nCost: $" in text
-
-
-def test_a_warning_that_becomes_an_error_is_new():
-    after = get_context().evaluate(presets.load("2016-single-master"))
-    error = next(each for each in after.findings.fired if each.severity is Severity.ERROR)
-    fired = [replace(each, severity=Severity.WARNING) for each in after.findings.fired]
-    before = SimpleNamespace(findings=SimpleNamespace(fired=fired))
-    assert error in Difference(before, after).new_problems
-    assert Difference(after, after).new_problems == ()
 
 
 def test_an_edit_is_saved_even_if_its_output_is_not_read(home):

@@ -204,3 +204,15 @@ def test_an_import_wins_only_by_what_is_known(changes, winner, reason):
     verdict = choose_design([imported, build(nodes(9) | changes)], "ab")
     assert verdict.winner == winner
     assert reason in verdict.reason
+
+
+def test_a_charge_without_a_price_is_named_beside_a_known_difference():
+    private = {"control_plane.endpoint.public": False, "control_plane.private_path": "vpn"}
+    remarks = list_remarks(build_table(build(EKS), build(EKS | private | nodes(12))))
+    assert "+usage Not priced: VPN." in remarks
+
+
+@pytest.mark.parametrize(("protocol", "is_same_need"), [("http", True), ("udp", False)])
+def test_only_the_default_protocol_is_the_same_need_as_none(protocol, is_same_need):
+    table = build_table(build(EKS), build(EKS | {"workload.protocols": [protocol]}))
+    assert ("different workloads" not in table.verdict.reason) == is_same_need
