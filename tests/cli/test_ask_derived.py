@@ -163,7 +163,8 @@ def test_an_existing_cluster_only_gets_more_nodes(ask, sixty_pods):
 def test_an_option_is_printed_with_its_own_price(ask):
     ask("pods=150")
     _, text = ask("load-balancer=nlb")
-    price = re.search(r"-> Network Load Balancer \(\+\$(\d+)/month", text)[1]
+    assert "-> Network Load Balancer" in text
+    price = re.search(r"/month \(\+\$(\d+)\)", text)[1]
     assert int(price) < 20
 
 
@@ -223,7 +224,7 @@ def test_a_budget_selects_once_and_the_printed_command_fits_it_again(ask):
 def test_external_etcd_gets_nodes_that_its_tool_can_scale(ask):
     ask("pods=200")
     design, text = ask("etcd-topology=dedicated", options="--recommended --keep-answers")
-    assert "This switches from EKS to a self-managed control plane" in text
+    assert "Amazon EKS -> Self-managed. EKS has no such setting. To stay on EKS" in text
     assert (design.etcd.topology, design.autoscaling.engine) == ("dedicated", "cluster-autoscaler")
 
 

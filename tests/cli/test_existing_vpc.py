@@ -181,6 +181,9 @@ def test_an_import_is_edited_into_the_config_beside_a_network_stack(run, tmp_pat
     store.save("again", apply_changes(imported, changes), overwrite=True)
     assert run("export", "eksctl", "again", "-o", str(config)).code == 0
     lines = zip(before, config.read_text().splitlines(), strict=True)
-    assert {new.split("#")[0].strip() for old, new in lines if old != new} == {"volumeSize: 77"}
+    assert {new.split("#")[0].strip() for old, new in lines if old != new} == {
+        "volumeSize: 77",
+        "k8s.io/cluster-autoscaler/node-template/resources/ephemeral-storage: 69939Mi",
+    }
     assert store.load("again").design.network == imported.network
     assert "No changes" in run("export", "eksctl", "again", "-o", str(config)).err

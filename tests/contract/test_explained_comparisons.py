@@ -70,6 +70,10 @@ def test_the_causes_agree_with_the_table_and_the_totals(seed):
             total = evaluations[found.position].bill.total - evaluations[0].bill.total
             assert found.usd in (None, total)
             parts, remarks = found.difference.price_parts, summarize_design(found, "b", "a").remarks
+            for fee in (part for part in parts if part.is_minor):
+                text = f"{format_dollar_change(fee.dollars)} for {fee.label}"
+                assert any(text in remark.text for remark in remarks)
+            parts = [part for part in parts if not part.is_minor]
             main = [each for each in remarks if not each.is_minor][: len(parts)]
             for part, remark in zip(parts, main, strict=True):
                 assert remark.text.removeprefix(f"{part.label}: ") not in ("", remark.text)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shlex
 import sys
-from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -45,7 +44,6 @@ if TYPE_CHECKING:
     from advisor.cli.creating.dialogue import DialogueOutcome
     from advisor.formats.vpc.selection import VpcSelection
     from advisor.model.design import Design
-    from advisor.rules import Finding
     from advisor.session import Session
     from advisor.store.designs import SavedDesignFile
 
@@ -431,7 +429,7 @@ def _save(
     if is_preset:
         design = mark_default_estimates(design, session.catalog)
     saved = store.save(target.reference, design, expected=digest)
-    named = print_difference(session, *edit, target.reference)  # only now, as stdout may be closed
+    print_difference(session, *edit, target.reference)  # only now, as stdout may be closed
     print_status(
         f"Saved {saved.path}. To check it, run: k8s-advisor check {shlex.quote(target.reference)}"
     )
@@ -443,13 +441,13 @@ def _save(
     if fault := describe_allowlist_fault(session.design):
         print_status(f"Warning: {fault}")
     print_missing_oidc_answers(session.design, target.reference)
-    _print_export_obstacles(session, target.reference, named)
+    _print_export_obstacles(session, target.reference)
     _print_offer(session, target.reference)
     _print_newer_choice(session, target.reference)
     _print_budget_offer(session, target.reference)
 
 
-def _print_export_obstacles(session: Session, reference: str, named: Sequence[Finding]) -> None:
+def _print_export_obstacles(session: Session, reference: str) -> None:
     """Name the errors that will stop the export, while the answers that caused them are at hand."""
     from advisor.rules import Severity
 
@@ -468,8 +466,7 @@ def _print_export_obstacles(session: Session, reference: str, named: Sequence[Fi
         print_status(
             f"Warning: {finding.rule} will stop the export. {finding.message} {finding.remedy}"
         )
-        command = format_fix_command([finding], session.rules, reference)
-        if command and all(each.rule != finding.rule for each in named):
+        if command := format_fix_command([finding], session.rules, reference):
             print_status(f"To fix it, run: {command}")
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import NamedTuple
 
 import click
@@ -17,7 +16,6 @@ from advisor.recommend.acceptance import MISSED
 from advisor.recommend.concessions import describe_changed_concessions
 from advisor.report.changes.difference import format_difference, format_fix_command
 from advisor.report.wording import recommendations
-from advisor.rules import Finding
 from advisor.session import Session
 from advisor.text import lower_first_word
 
@@ -54,8 +52,8 @@ def apply_answers(
 
 def print_difference(
     session: Session, before: Design, applied: AppliedAnswers, reference: str
-) -> Sequence[Finding]:
-    """Print what the run has changed, and return the new problems."""
+) -> None:
+    """Print what the run has changed."""
     difference = Difference(session.evaluate(before), session.evaluation)
     lines = format_difference(difference, detect_screen(), applied.fields, applied.reasons)
     if command := format_fix_command(difference.new_problems, session.rules, reference):
@@ -65,7 +63,6 @@ def print_difference(
     print_remaining_advice(applied)
     if lines:
         click.echo()
-    return difference.new_problems
 
 
 def print_remaining_advice(applied: AppliedAnswers) -> None:

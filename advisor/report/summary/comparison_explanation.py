@@ -88,7 +88,8 @@ def _iter_price_remarks(difference: Difference, name: str, baseline: str) -> Ite
         if minor:
             text = f"{part.label}: {describe_causes(minor, name, baseline)}"
             yield Remark(Cell("Also:"), text, is_minor=True)
-    if parts and (rest := change.whole_dollars - sum(part.dollars for part in parts)):
+    rest = change.whole_dollars - sum(part.dollars for part in parts)
+    if parts and (rest or fees):
         text = f"Everything else, including {join_words(fees)}." if fees else "Everything else."
         yield Remark(Cell(format_dollar_change(rest)), text)
     if difference.before.bill.omits_same_items(difference.after.bill):
