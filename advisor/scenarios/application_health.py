@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from functools import cache, partial
 from typing import NamedTuple
 
 from advisor.plan.pods.applications import CLUSTER_DNS, ApplicationModel
@@ -45,9 +46,18 @@ class _Hosts(NamedTuple):
     nodes_left: int
 
 
-def check_application(application: ApplicationModel, situation: Situation) -> ServiceHealth:
-    """Return the health of ``application``. One that is not critical only degrades a cluster."""
-    hosts = _count_hosts(application, situation)
+def check_applications(situation: Situation) -> Iterator[tuple[ApplicationModel, ServiceHealth]]:
+    """Yield each application with its health."""
+    workers = situation.cluster.workers
+    count_hosts = cache(partial(_count_hosts, situation))  # most applications use the same nodes
+    for application in situation.cluster.applications:
+        groups, zones = workers.list_hosts(application), workers.list_occupied_zones(application)
+        yield application, _check_application(application, count_hosts(groups, zones), situation)
+
+
+def _check_application(
+    application: ApplicationModel, hosts: _Hosts, situation: Situation
+) -> ServiceHealth:
     unknown = situation.cluster.workers.unknown_nodes
     if unknown and not hosts.zones and REGION not in situation.failure.names:
         # It may run on nodes that were not read.
@@ -66,10 +76,8 @@ def check_application(application: ApplicationModel, situation: Situation) -> Se
     return ServiceHealth(application.name, impact)
 
 
-def _count_hosts(application: ApplicationModel, situation: Situation) -> _Hosts:
-    workers, failed = situation.cluster.workers, situation.failure.zones
-    losses = [situation.losses[index] for index in workers.list_hosts(application)]
-    zones = workers.list_occupied_zones(application)
+def _count_hosts(situation: Situation, groups: Sequence[int], zones: Sequence[str]) -> _Hosts:
+    failed, losses = situation.failure.zones, [situation.losses[index] for index in groups]
     down, lost, left = set(zones), 0, 0
     for loss in losses:
         for zone in zones:

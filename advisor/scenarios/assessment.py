@@ -10,7 +10,7 @@ from advisor.plan.placement.autoscaling import SettledCluster
 from advisor.plan.placement.simulation import Method
 from advisor.plan.regions.failover import plan_failover
 from advisor.scenarios.api_health import check_api
-from advisor.scenarios.application_health import Situation, check_application
+from advisor.scenarios.application_health import Situation, check_applications
 from advisor.scenarios.autoscaler_limits import explain_stopped_autoscaler, measure_new_node_seconds
 from advisor.scenarios.baseline import limit_to_healthy_capacity, list_assumptions
 from advisor.scenarios.capacity_health import check_capacity, measure_waiting_share, report_wait
@@ -276,8 +276,8 @@ def _iter_application_health(
             )
             known = stranded.setdefault(health.name, health)
             stranded[health.name] = max(known, health, key=lambda each: each.impact.severity)
-    for application in cluster.applications:
-        health = check_application(application, situation)
+    for application, own_health in check_applications(situation):
+        health = own_health
         simulated = stranded.pop(application.name, None)
         if simulated and simulated.impact.outcome.rank >= health.impact.outcome.rank:
             is_restart = health.impact.failover_seconds is not None

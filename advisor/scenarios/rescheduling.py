@@ -14,8 +14,9 @@ from advisor.plan.placement.autoscaling import SettledCluster, launch_nodes
 from advisor.plan.placement.pending_reasons import explain_pending
 from advisor.plan.placement.simulation import Method
 from advisor.plan.pods.addon_pods import is_karpenter_controller
-from advisor.scheduling import Node, NodeTemplate, PendingCause, PendingPods, Placement
+from advisor.scheduling import Node, NodeTemplate, PendingCause, PendingPods, Placement, PodSet
 from advisor.scheduling.eligibility import list_eligible_zones
+from advisor.scheduling.zone_aliases import ZoneAliases
 
 
 class NodeLoss(NamedTuple):
@@ -28,6 +29,12 @@ class NodeLoss(NamedTuple):
         """Return the placement after the loss. Unreachable nodes are not deleted at once."""
         lost = [i for i, name in enumerate(_name_nodes(placement.nodes)) if name in self.nodes]
         return placement.lose_nodes(lost, zones=self.zones, keep_nodes=True)
+
+    def rename_zones(self, aliases: ZoneAliases) -> NodeLoss:
+        """Return the loss with the alias of each AZ."""
+        parts = (name.rsplit("/", 2) for name in self.nodes)
+        nodes = (f"{group}/{aliases.get_alias(zone)}/{number}" for group, zone, number in parts)
+        return NodeLoss(frozenset(map(aliases.get_alias, self.zones)), frozenset(nodes))
 
 
 class StrandedWorkload(NamedTuple):
@@ -99,7 +106,13 @@ def reschedule(
 
     ``launch_limits`` has the number of nodes that the autoscaler can add to each node group.
     """
-    return _reschedule(_ClusterKey(cluster.placements, cluster), loss, tuple(launch_limits.items()))
+    key, aliases = _ClusterKey(cluster.placements, cluster.model.workloads), cluster.aliases
+    found = _reschedule(key, loss.rename_zones(aliases), tuple(launch_limits.items()))
+    stranded = tuple(
+        each._replace(pods=aliases.restore_names(each.pods)) for each in found.stranded
+    )
+    unmodeled = cluster.model.unmodeled
+    return found._replace(stranded=stranded, unmodeled=unmodeled, cluster=cluster, loss=loss)
 
 
 @dataclass(frozen=True)
@@ -107,7 +120,7 @@ class _ClusterKey:
     """Identifies a cluster by its placements, which designs with the same pods and nodes share."""
 
     placements: tuple[Placement, ...]
-    cluster: SettledCluster = field(compare=False)
+    workloads: tuple[PodSet, ...] = field(compare=False)
 
 
 # Many failures lose the same nodes or none, and most design changes leave the nodes alone.
@@ -115,12 +128,11 @@ class _ClusterKey:
 def _reschedule(
     key: _ClusterKey, loss: NodeLoss, limits: tuple[tuple[str, int], ...]
 ) -> Rescheduling:
-    cluster, launch_limits = key.cluster, dict(limits)
-    before, after = find_worst_outcome(cluster.placements, loss)
+    before, after = find_worst_outcome(key.placements, loss)
     pending = [*_iter_pending(before, after, loss.zones)]
     with_nodes = {each.name for each in pending if after.has_usable_node(each.pods)}
     pending = [p for p in pending if not (is_karpenter_controller(p.name) and p.name in with_nodes)]
-    launch_nodes(after, cluster.model.templates, launch_limits)
+    launch_nodes(after, after.templates, dict(limits))
     still_pending = {(each.name, each.cause.needs_nodes) for each in after.pending}
     stranded = tuple(
         StrandedWorkload(
@@ -133,17 +145,11 @@ def _reschedule(
     names = {each.name for each in pending}
     single = (
         each.shape.name
-        for each in cluster.model.workloads
+        for each in key.workloads
         if each.replicas == 1 and each.shape.kind not in JOB_KINDS and not each.shape.data_on_node
     )
-    return Rescheduling(
-        Method.SIMULATED,
-        stranded,
-        tuple(name for name in single if name not in names and any(loss)),
-        cluster.model.unmodeled,
-        cluster,
-        loss,
-    )
+    restarted = tuple(name for name in single if name not in names and any(loss))
+    return Rescheduling(Method.SIMULATED, stranded, restarted)
 
 
 def find_worst_outcome(

@@ -82,19 +82,29 @@ class Placement:
         """
         self.pod_sets = tuple(pod_sets)
         self._node_set = NodeSet(nodes)
-        self._templates = tuple(dict.fromkeys([*templates, *(n.template for n in self.nodes)]))
-        self._workloads = [describe_workload(pods, self._templates) for pods in self.pod_sets]
+        self.templates = tuple(dict.fromkeys([*templates, *(n.template for n in self.nodes)]))
+        self._workloads = [describe_workload(pods, self.templates) for pods in self.pod_sets]
         self._conflicts = find_conflicts(self.pod_sets)
         self._free = FreeResources(self.nodes, self._workloads)
         self._on: list[dict[int, int]] = [{} for _ in self.pod_sets]
         """The running pods of each workload, by node."""
         self._waiting: list[dict[str | None, int]] = [{None: p.replicas} for p in self.pod_sets]
         """The Pending pods of each workload, by the AZ that their volumes bind them to."""
-        self._zeros_by_zone = {zone: 0 for each in self._templates for zone in each.zones}
+        self._zeros_by_zone = {zone: 0 for each in self.templates for zone in each.zones}
         self._lost_zones: frozenset[str] = frozenset()
         self._order: _RandomOrder | None = None
+        queue = None
         for index, pods in enumerate(self.pod_sets[:arrived]):
-            self._place_pods(index, None, pods.replicas)
+            if queue and self._is_like_previous(index):
+                queue.restart(self._on[index])
+            else:
+                queue = self._build_queue(index, None)
+            self._place_pods(index, None, pods.replicas, queue)
+
+    def _is_like_previous(self, index: int) -> bool:
+        """Return whether a workload may use and prefers the same nodes as the one before it."""
+        has_conflicts = self._conflicts[index] or self._conflicts[index - 1]
+        return not has_conflicts and self._workloads[index] == self._workloads[index - 1]
 
     @property
     def nodes(self) -> Sequence[Node]:
@@ -124,7 +134,7 @@ class Placement:
 
     def has_usable_node(self, pods: PodSet) -> bool:
         """Return whether the pods select and tolerate any node that is still schedulable."""
-        return bool(self._node_set.list_open_nodes(find_places(pods, self._templates)))
+        return bool(self._node_set.list_open_nodes(find_places(pods, self.templates)))
 
     def list_workloads_on(self, node: int) -> list[int]:
         """Return the workload of each pod on a node."""
@@ -211,18 +221,26 @@ class Placement:
                 if not placed or len(waiting) == 1:
                     break
 
-    def _place_pods(self, index: int, bound_to: str | None, wanted: int) -> int:
-        """Place a workload's pods that are bound to one AZ or to none, and return how many fit."""
-        if not wanted:
-            return 0
-        workload, on, facts = self._workloads[index], self._on[index], self._node_set.facts
+    def _build_queue(self, index: int, bound_to: str | None) -> NodeQueue:
+        """Score the nodes that are open to a workload's pods."""
+        workload = self._workloads[index]
         nodes = self._node_set.list_open_nodes(workload.places, bound_to)
         if self._conflicts[index]:
             excluded = self._find_excluded_nodes(index)
             nodes = [node for node in nodes if node not in excluded]
         draw = self._order.random.random if self._order else None
-        queue = NodeQueue(workload, self._node_set, self._free, on, draw)
+        queue = NodeQueue(workload, self._node_set, self._free, self._on[index], draw)
         queue.add_nodes(nodes)
+        return queue
+
+    def _place_pods(
+        self, index: int, bound_to: str | None, wanted: int, queue: NodeQueue | None = None
+    ) -> int:
+        """Place a workload's pods that are bound to one AZ or to none, and return how many fit."""
+        if not wanted:
+            return 0
+        workload, on, facts = self._workloads[index], self._on[index], self._node_set.facts
+        queue = queue or self._build_queue(index, bound_to)
         per_zone = self._count_in_every_zone(index)
         limits = self._build_spread_limits(index) if workload.has_spread_limits else None
         placed = 0
@@ -238,7 +256,7 @@ class Placement:
                 limits.add_pod(replicas)
             self._free.add_pod(workload, node)
             # After the last pod, scoring the node matters only because it draws a random number.
-            if not workload.needs_own_node and (draw or placed < wanted):
+            if not workload.needs_own_node and (self._order or placed < wanted):
                 queue.add_nodes((node,))
         self._waiting[index][bound_to] -= placed
         return placed
@@ -276,9 +294,9 @@ class Placement:
         """Return why pods are Pending, and the AZs in which a new node would help."""
         nowhere: frozenset[str] = frozenset()
         pods = self.pod_sets[index]
-        if not any(is_eligible(pods.shape, template) for template in self._templates):
+        if not any(is_eligible(pods.shape, template) for template in self.templates):
             return PendingCause.NO_NODE_GROUP, nowhere
-        large_enough = [each for each in self._templates if count_pods_per_node(pods, each)]
+        large_enough = [each for each in self.templates if count_pods_per_node(pods, each)]
         if not large_enough:
             return PendingCause.TOO_LARGE, nowhere
         zones = {z for each in large_enough for z in list_eligible_zones(pods.shape, each)}

@@ -81,6 +81,13 @@ class NodeQueue:
                 heappush(heap, (-score, node))
             self._size += 1
 
+    def restart(self, replicas: Mapping[int, int]) -> None:
+        """Continue with an equal workload that has no pods yet. Unused nodes keep their score."""
+        used, self._replicas = list(self._replicas), replicas
+        self._classes = {key: heap for key, heap in self._classes.items() if not key[1]}
+        self._size = sum(map(len, self._classes.values()))
+        self.add_nodes(used)
+
     def take_best_node(
         self, per_zone: Mapping[str, int], limits: SpreadLimits | None
     ) -> int | None:
@@ -89,7 +96,7 @@ class NodeQueue:
         keys = limits.list_open_classes(classes, per_zone) if limits else classes
         if not keys:
             return None
-        if self._workload.has_default_spread:
+        if self._workload.has_default_spread and self._replicas:
             best = self._choose_spread_class(keys, per_zone)
         else:
             _, best = min([(classes[key][0][0], key) for key in keys])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from operator import mul
 from typing import NamedTuple
 
 from advisor.scheduling import NodeTemplate, PodSet, Resources, count_pods_per_node
@@ -18,8 +19,9 @@ class NodeFill(NamedTuple):
 
 def sum_requests(pod_sets: Sequence[PodSet]) -> Resources:
     """Return what all the pods request together."""
-    amounts = (pods.requests.times(pods.replicas) for pods in pod_sets)
-    return Resources(*map(sum, zip(*amounts, strict=True)))
+    replicas = [pods.replicas for pods in pod_sets]
+    by_resource = zip(*(pods.requests for pods in pod_sets), strict=True)
+    return Resources(*(sum(map(mul, amounts, replicas)) for amounts in by_resource))
 
 
 def fill_node(pod_sets: Sequence[PodSet], template: NodeTemplate) -> NodeFill | None:

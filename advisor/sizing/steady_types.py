@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache
@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 from advisor.model.vocabulary import NODE_POOL_KINDS
 from advisor.sizing.counts import price_node
 from advisor.sizing.group_layout import GroupLayout, NodeTypes, Split, has_plain_nodes, list_types
+from advisor.sizing.group_sizing import SizedGroup
 from advisor.sizing.ladder import (
     Rung,
     build_ladder,
@@ -123,9 +124,16 @@ def _simulate_ladder(layout: GroupLayout, limits: TypeLimits, split: Split | Non
 
 def _bound_nodes(layout: GroupLayout, limits: TypeLimits, split: Split | None) -> dict[str, int]:
     """Return the nodes of each type if the pods packed perfectly."""
-    group, apart = (split.rest, split.apart) if split else (layout.first, None)
-    candidates = layout.list_candidates(group, apart, limits.least_vcpus, compact=False)
+    candidates = _list_candidates(layout, limits, split)
     return {candidate.pool.instance_types[0]: candidate.count for candidate in candidates}
+
+
+@lru_cache(maxsize=4)  # the rungs and their bounds start from the same list
+def _list_candidates(
+    layout: GroupLayout, limits: TypeLimits, split: Split | None
+) -> Sequence[SizedGroup]:
+    group, apart = (split.rest, split.apart) if split else (layout.first, None)
+    return layout.list_candidates(group, apart, limits.least_vcpus, compact=False)
 
 
 def _count(
@@ -180,12 +188,10 @@ def _iter_rungs_beside_system_group(
 
 
 def _iter_rungs(layout: GroupLayout, limits: TypeLimits, split: Split | None) -> Iterator[Rung]:
-    group, apart = (split.rest, split.apart) if split else (layout.first, None)
-    builder = RungBuilder(layout, group, for_spot=limits.for_spot)
-    candidates = layout.list_candidates(group, apart, limits.least_vcpus, compact=False)
+    builder = RungBuilder(layout, split.rest if split else layout.first, for_spot=limits.for_spot)
+    candidates = _list_candidates(layout, limits, split)
     yield from builder.build_rungs(candidates)
     if limits.may_add_prefixes and layout.is_limited_by_addresses(candidates):
-        prefixed = layout.vary(adds_prefixes=True)
-        candidates = prefixed.list_candidates(group, apart, limits.least_vcpus, compact=False)
+        candidates = _list_candidates(layout.vary(adds_prefixes=True), limits, split)
         for rung in builder.build_rungs(candidates):
             yield replace(rung, uses_prefixes=True)

@@ -39,6 +39,18 @@ def test_small_pods_spread_and_leave_no_node_for_a_large_one() -> None:
     assert not Placement([large, small], nodes(3)).pending
 
 
+@pytest.mark.parametrize(
+    "fields", [{}, {"kind": "Job"}, {"zone_max_skew": 1}, {"one_per_node": True}, {"cpu": 1500}]
+)
+def test_equal_workloads_are_placed_as_if_each_scored_all_nodes(fields: dict[str, Any]) -> None:
+    pod_sets = [pods(f"app-{n}", count, **fields) for n, count in enumerate((4, 0, 1, 3, 7, 2))]
+    at_once, scored = Placement(pod_sets, nodes(5)), Placement(pod_sets, nodes(5), arrived=0)
+    scored.schedule()
+    assert at_once.pending == scored.pending
+    for node in range(5):
+        assert at_once.list_workloads_on(node) == scored.list_workloads_on(node)
+
+
 def test_anti_affinity_to_another_workload_applies_in_both_directions() -> None:
     first, second = pods("first", 3, avoids=["second"]), pods("second", 1)
     assert pending(Placement([first, second], nodes(3))) == {"second": (1, "node_anti_affinity")}
