@@ -12,6 +12,7 @@ from advisor.decisions.conditions import has_private_nodes, has_vpc_pod_ips, is_
 from advisor.decisions.needs.regulated_settings import build_audit_log_patch
 from advisor.decisions.patches.dependent_changes import Patch, merge_unique, patch_all_node_groups
 from advisor.model.design import Design
+from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.queries.node_zones import count_zones
 from advisor.model.vocabulary import (
@@ -127,8 +128,9 @@ def _build_ingress_settings(before: Design, after: Design) -> Patch:
         patch["load_balancing.gateways"] = [renamed]
     if _registers_pods(after) and not _registers_pods(before):
         patch["load_balancing.readiness_gates"] = True
+    is_known = not is_assumed(after.origin.assumed, "load_balancing.kind")
     is_new_nlb = new.kind == LoadBalancerKind.NLB and (
-        old.kind != new.kind or zones > count_zones(before)
+        old.kind != new.kind or (is_known and zones > count_zones(before))
     )
     if is_new_nlb and zones > 1 and new.backend_replicas < _BACKENDS_PER_ZONE * zones:
         patch["load_balancing.cross_zone"] = True

@@ -55,6 +55,8 @@ class FieldEdit(NamedTuple):
     """What the format knows about applying the edit, for the guards of ``advisor.changes``."""
     caveat: str = ""
     """The part of ``effect`` that its kind does not imply, as sentences without the last period."""
+    step: str = ""
+    """How to make the change manually, if that takes more than setting a value."""
 
 
 class ExportChange(NamedTuple):

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 import pytest
 
 from advisor import presets
 from advisor.actions.export.design import export_and_check_design
-from advisor.actions.export.refusals import remove_known_errors
 from advisor.model import paths
 from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import get_context
@@ -88,13 +85,6 @@ def test_a_waiver_does_not_allow_the_export():
 def test_karpenter_needs_a_node_pool(target, origin):
     design = paths.replace(presets.load("ha-kops"), KARPENTER | origin)
     assert ("NODE-140" in list_refused(export(target, design))) is (target != "kops")
-
-
-def test_the_same_error_in_another_node_group_is_new():
-    (error,) = export("terraform", paths.replace(presets.load("eks-standard"), READ_VPC)).refused
-    known, wider = replace(error, elements=("a",)), replace(error, elements=("a", "b"))
-    other = replace(known, rule="LB-007")
-    assert remove_known_errors([known, wider, other], [known]) == (wider, other)
 
 
 def test_an_error_that_stops_nothing_is_named():

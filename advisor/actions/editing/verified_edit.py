@@ -7,18 +7,25 @@ meant: a writer can omit a setting, and a file can hold settings that defeat the
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, replace
 from functools import cached_property
 
 from advisor.actions.editing.cluster_files import ClusterFiles
+from advisor.actions.editing.manual_changes import (
+    ManualChangeError,
+    list_manual_edits,
+    list_waiting_fields,
+)
 from advisor.actions.editing.rollout_risks import select_rollout_losses
 from advisor.changes import EditFacts, Loss, merge_edit_facts
 from advisor.changes.guards import build_transition, run_guards
 from advisor.changes.transition import Transition
-from advisor.errors import NotFoundError
+from advisor.errors import ExportError, NotFoundError
 from advisor.formats.base import FieldEdit
 from advisor.formats.edit_risks import find_node_group_replacements, list_cluster_replacement_causes
+from advisor.formats.editing.group_copies import describe_copies
+from advisor.formats.editing.manual_steps import DEPENDENT_FIELDS
 from advisor.formats.editing.node_group_replacement import (
     FORMATS_WITH_IMMUTABLE_GROUPS,
     NodeGroupReplacement,
@@ -65,6 +72,43 @@ class VerifiedEdit:
     def added_errors(self) -> tuple[Finding, ...]:
         """The errors among ``added_findings``. An edit that has any is not a fix."""
         return tuple(finding for finding in self.added_findings if _is_error(finding))
+
+    @cached_property
+    def rejections(self) -> tuple[Finding, ...]:
+        """The added errors for which the tool or AWS rejects the files. They stop a write-back."""
+        if self.after.imported is None or not self.texts:
+            return ()
+        tools = ("aws", self.after.imported.source)
+        known = [finding for finding in self.before.evaluation.findings.fired if _is_error(finding)]
+        rules = {finding.rule for finding in known}
+        # A copy repeats the errors of its sibling, which the owner's files already had.
+        added = [e for e in self.added_errors if not (self.copies and e.rule in rules)]
+        groups = {pool.name for pool in self.before.design.nodes.pools}
+        added += (
+            error
+            for error in filter(_is_error, self.after.evaluation.findings.fired)
+            if error.rule in rules
+            and error not in added
+            and groups.intersection(error.elements).difference(
+                *(old.elements for old in known if old.rule == error.rule)
+            )
+        )
+        # The rules about resources that AWS fails to create, such as NODE-093, name no tool.
+        return tuple(
+            error
+            for error in added
+            if any(refusal.tool in tools for refusal in error.refused_by)
+            or (error.blocks_startup and not error.refused_by)
+        )
+
+    @cached_property
+    def copies(self) -> tuple[str, ...]:
+        """A note on each new group that copies a sibling."""
+        imported = self.before.imported
+        if not (imported and self.texts and get_reader(imported.source).merges_exports):
+            return ()
+        old, new = (YamlFiles(files.texts).documents for files in (self.before, self.after))
+        return tuple(describe_copies(old, new, {group.new for group in self.replaced_groups}))
 
     @property
     def added_warnings(self) -> tuple[Finding, ...]:
@@ -135,6 +179,51 @@ def write_changes(files: ClusterFiles, changes: Changes) -> VerifiedEdit:
     Raises:
         AdvisorError: The changes are invalid, or cannot be written to these files.
     """
+
+    def write(left_out: Collection[str]) -> VerifiedEdit:
+        return attempt_changes(files, {p: new for p, new in changes.items() if p not in left_out})
+
+    if changes.keys().isdisjoint(DEPENDENT_FIELDS):
+        return write(())
+    return write_without_manual_changes(files, apply_changes(files.design, changes), changes, write)
+
+
+def write_without_manual_changes(
+    files: ClusterFiles,
+    wanted: Design,
+    changes: Changes,
+    write: Callable[[Collection[str]], VerifiedEdit],
+    given: Collection[str] = (),
+) -> VerifiedEdit:
+    """Return the edit of ``changes``, with a step in ``field_edits`` for each manual one.
+
+    An edit that its tool rejects stays whole, for ``--force``.
+
+    Args:
+        write: Makes the changes, apart from those with the paths that it gets.
+        given: The fields that the user has set, which wait for no other change.
+
+    Raises:
+        ManualChangeError: The editor fails on a manual change.
+    """
+    try:
+        edit = write(())
+    except (NotMergedError, ExportError):
+        if not (manual := list_manual_edits(files, wanted, changes, None)):
+            raise
+        write(list_waiting_fields(manual, changes, given))  # raises if the cause is another
+        raise ManualChangeError.from_edits(manual) from None
+    manual = list_manual_edits(files, wanted, changes, edit.after.design, edit.field_edits)
+    if not manual:
+        return edit
+    waiting = {} if edit.rejections else list_waiting_fields(manual, changes, given)
+    edit = write(waiting) if waiting else edit
+    places = {place.path: place for place in (*edit.field_edits, *waiting.values(), *manual)}
+    return replace(edit, field_edits=tuple(places.values()))
+
+
+def attempt_changes(files: ClusterFiles, changes: Changes) -> VerifiedEdit:
+    """Make whichever of ``changes`` the format's editor can make. Raises like ``write_changes``."""
     if not changes:
         return VerifiedEdit(files, files)
     resolved, first = files.input, files.input.files[0]

@@ -6,7 +6,8 @@ survives. A setting that was changed in both places is a conflict, and nothing i
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final, NamedTuple
@@ -16,10 +17,19 @@ from advisor.actions.editing.design_source import DesignSource, Relation
 from advisor.actions.editing.edit_effects import EditEffects, find_edit_effects
 from advisor.actions.editing.file_edits import FileEdit, format_file_edits, list_file_edits
 from advisor.actions.editing.joined_files import is_joined, list_other_files_fields, write_main_file
+from advisor.actions.editing.manual_changes import (
+    ManualChangeError,
+    locate_change,
+)
 from advisor.actions.editing.rewrite import open_original_file
 from advisor.actions.editing.rollout_risks import NEEDS_UPGRADE_PLAN, changes_minor_version
 from advisor.actions.editing.shared_edits import SharedEdit, verify_shared_edits
-from advisor.actions.editing.verified_edit import VerifiedEdit, write_changes, write_design_as_edit
+from advisor.actions.editing.verified_edit import (
+    VerifiedEdit,
+    attempt_changes,
+    write_design_as_edit,
+    write_without_manual_changes,
+)
 from advisor.changes.guards.access import require_remaining_admin
 from advisor.errors import AdvisorError
 from advisor.formats.editing.concurrent_edits import (
@@ -47,6 +57,9 @@ from advisor.scenarios import ScenarioResult
 from advisor.scenarios.changes import list_unconfirmed_fixes
 
 _NO_SETTING: Final = "the file has no setting for it"
+_GROUPING_FIELD: Final = re.compile(
+    r"nodes\.pools\[[^\]]+\](\.(min|desired|max|on_demand_base|zones|group_per_zone))?"
+)
 
 
 class ConflictingEditsError(AdvisorError):
@@ -58,6 +71,10 @@ class UnwrittenChange(NamedTuple):
 
     change: ChangedValue
     reason: str
+    where: str = ""
+    """The file and line at which the owner makes it."""
+    step: str = ""
+    """How, if that takes more than setting a value."""
 
 
 @dataclass(frozen=True, eq=False, repr=False)
@@ -91,10 +108,19 @@ class WriteBack:
     def unwritten(self) -> tuple[UnwrittenChange, ...]:
         """The changes that the user has to make manually."""
         changes = list_changed_values(self.edit.before.design, self._wanted)
+        manual = {place.path: place for place in self.edit.field_edits if not place.made}
+        failed = [
+            UnwrittenChange(
+                change,
+                place.obstacle or _NO_SETTING,
+                "" if place.where == self.edit.before.input.name else place.where,
+                place.step,
+            )
+            for change in changes
+            if (place := manual.get(change.path))
+        ]
         if get_reader(self.source.format).merges_exports:
-            return (*self._withheld, *self._list_unmerged(changes))
-        obstacles = {e.path: e.obstacle or _NO_SETTING for e in self.edit.field_edits if not e.made}
-        failed = (UnwrittenChange(c, obstacles[c.path]) for c in changes if c.path in obstacles)
+            failed += self._list_unmerged([c for c in changes if c.path not in manual])
         return (*self._withheld, *failed)
 
     def _list_unmerged(self, changes: Sequence[ChangedValue]) -> Iterator[UnwrittenChange]:
@@ -220,28 +246,55 @@ def plan_write_back(
     wanted = revert_fields(wanted, files.design, withheld_paths)
     require_remaining_admin(files.design, wanted)
     changes = list_changed_values(files.design, wanted)
-    edit = _edit_files(files, wanted, merges_exports, as_export=as_export)
+    edit = _edit_files(files, wanted, design.origin.given, as_export=as_export)
     if base_text and not outdated:
         keys = find_overwritten_keys(base_text, files.text, edit.after.text)
         _reject_conflicts(keys, files, overwrite)
     outside = tuple(_list_outside_edits(design, own, merged))
     overwritten = tuple(change for change in changes if change.path in conflicts)
+    if regrouped := _list_regrouped_fields(edit, wanted):
+        merged, wanted = (revert_fields(d, edit.after.design, regrouped) for d in (merged, wanted))
     return WriteBack(edit, source, design, merged, outside, overwritten, wanted, withheld)
 
 
 def _edit_files(
-    files: ClusterFiles, wanted: Design, merges_exports: bool, *, as_export: bool
+    files: ClusterFiles, wanted: Design, given: Collection[str], *, as_export: bool
 ) -> VerifiedEdit:
+    assert files.imported is not None, "only an import is written back"
+    merges_exports = get_reader(files.imported.source).merges_exports
     changes = {change.path: change.new for change in list_changed_values(files.design, wanted)}
-    if not (changes and merges_exports):
-        return write_changes(files, changes)
+
+    def write(left_out: Collection[str]) -> VerifiedEdit:
+        rest = {path: new for path, new in changes.items() if path not in left_out}
+        if not (rest and merges_exports):
+            return attempt_changes(files, rest)
+        edit = write_main_file if is_joined(files) else write_design_as_edit
+        design = revert_fields(wanted, files.design, list(left_out))
+        return edit(files, design, renames_groups=not as_export)
+
     try:
-        if is_joined(files):
-            return write_main_file(files, wanted, renames_groups=not as_export)
-        return write_design_as_edit(files, wanted, renames_groups=not as_export)
+        return write_without_manual_changes(files, wanted, changes, write, given)
+    except ManualChangeError:
+        raise
     except NotMergedError as error:
         pending = f"These changes stay pending: {_join_paths(list(changes))}."
         raise NotMergedError(error.message, hint=f"{error.hint or ''} {pending}".lstrip()) from None
+
+
+def _list_regrouped_fields(edit: VerifiedEdit, wanted: Design) -> list[str]:
+    """Return the fields that differ only because a new copy is read as another node group.
+
+    Its own labels keep it apart from its siblings, or its name joins it with them.
+    """
+    written = edit.after.design
+    sizes = [
+        [sum(getattr(pool, size) for pool in design.nodes.pools) for size in ("min", "max")]
+        for design in (wanted, written)
+    ]
+    if edit.replaced_groups or sizes[0] != sizes[1] or not edit.copies:
+        return []
+    changes = list_changed_values(wanted, written)
+    return [change.path for change in changes if _GROUPING_FIELD.fullmatch(change.path)]
 
 
 def _list_outside_edits(design: Design, own: Design, merged: Design) -> Iterator[ChangedValue]:
@@ -325,9 +378,15 @@ def _withhold_changes(
         if change.path in design.origin.from_objects:
             yield UnwrittenChange(change, "it is set in a Kubernetes manifest")
         elif change.path in elsewhere:
-            yield UnwrittenChange(change, "it is not set in the file that defines the cluster")
+            yield UnwrittenChange(
+                change,
+                "it is not set in the file that defines the cluster",
+                locate_change(files, change.path),
+            )
         elif change.is_list_item and not merges_exports:
-            yield UnwrittenChange(change, "resources must be added or removed")
+            yield UnwrittenChange(
+                change, "resources must be added or removed", locate_change(files, "nodes.pools")
+            )
         elif keeps_version and changes_minor_version(files.design, {change.path: change.new}):
             yield UnwrittenChange(change, NEEDS_UPGRADE_PLAN)
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from io import BytesIO
@@ -20,11 +19,7 @@ from advisor.actions.export.conversion_notes import (
 )
 from advisor.actions.export.guessed_capacity import describe_guessed_capacity
 from advisor.actions.export.joined_templates import reject_joined_templates
-from advisor.actions.export.refusals import (
-    CORRECTED_BY_EXPORTS,
-    find_startup_errors,
-    remove_known_errors,
-)
+from advisor.actions.export.refusals import CORRECTED_BY_EXPORTS, find_startup_errors
 from advisor.actions.export.targets import describe_conversion
 from advisor.actions.export_history.target_design import convert_to_target
 from advisor.actions.loading.cluster import Cluster
@@ -94,17 +89,10 @@ class ExportResult:
     outdated: tuple[str, ...] = ()
     """Values of an imported design that were not written to its file, because they differ from it
     only by how an earlier release of k8s-advisor read it."""
-    original_errors: tuple[Finding, ...] = ()
-    """What ``refused`` would be for the unedited imported file, if ``refused`` has anything."""
     other_errors: tuple[Finding, ...] = ()
     """The errors of the design that do not stop its export, apart from placeholders."""
     guessed_capacity: str = ""
     """Which minimum sizes and placeholder pods rest on guessed requests."""
-
-    @property
-    def added_errors(self) -> tuple[Finding, ...]:
-        """The part of ``refused`` that the imported file did not have. It stops a write-back."""
-        return remove_known_errors(self.refused, self.original_errors)
 
     @property
     def version_warnings(self) -> tuple[str, ...]:
@@ -426,9 +414,6 @@ def _edit_original_file(
         result = replace(
             result, export=edited_export, risks=list_edit_risks(target, text, edited_export.text)
         )
-        if result.refused:
-            with suppress(ExportError):
-                result = replace(result, original_errors=generate(original.design).refused)
     return replace(result, outdated=tuple(value.describe() for value in outdated))
 
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 
 from advisor.actions.export.design import ExportResult, is_directory_output
 from advisor.actions.export.request import ExportRequest
-from advisor.errors import AdvisorError
+from advisor.errors import AdvisorError, ExportError
 
 if TYPE_CHECKING:
     from advisor.actions.editing.write_back import WriteBack
@@ -54,8 +54,10 @@ class WriteBackExport:
     """The destination has the cluster of an import, and gets only the changes."""
 
     result: ExportResult | None
-    """With only the problems that the changes add. None if the edits need no export."""
+    """For its notes and further files. None if the edits need no export."""
     write_back: WriteBack
+    is_refused: bool = False
+    """Whether nothing may be written, because of ``write_back.edit.rejections``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,9 +99,11 @@ def plan_export(
         AdvisorError: The export is impossible, or needs one more of the ``overrides``.
     """
     write_back = _plan_write_back(request, target, output, tool_version, overrides)
-    if write_back is not None and write_back.source.text is None:
-        return WriteBackExport(None, write_back)
-    result = generate() if write_back is None else _keep_added_problems(generate())
+    if write_back is not None:
+        if write_back.edit.rejections and Override.ERRORS not in overrides:
+            return WriteBackExport(None, write_back, is_refused=True)
+        return WriteBackExport(_export_notes(request, write_back, output, generate), write_back)
+    result = generate()
     if result.refused and Override.ERRORS not in overrides:
         return RejectedExport(result)
     if output is None:
@@ -109,10 +113,6 @@ def plan_export(
 
     path = Path(output)
     export = result.export
-    if write_back is not None:
-        if write_back.source.is_copy:
-            file.reject_outdated_names(request, export, path)
-        return WriteBackExport(result, write_back)
     is_folder = is_directory_output(output)
     overwrite = Override.OTHER_CLUSTER in overrides
     file.check_destination(request, export, path, is_folder=is_folder, overwrite=overwrite)
@@ -161,12 +161,27 @@ def _plan_write_back(
     )
 
 
-def _keep_added_problems(result: ExportResult) -> ExportResult:
-    """Remove the errors and warnings from ``result`` that the user's changes did not cause.
+def _export_notes(
+    request: ExportRequest,
+    write_back: WriteBack,
+    output: str | None,
+    generate: Callable[[], ExportResult],
+) -> ExportResult | None:
+    """Return the export for its notes, without its verdicts: the edited files have their own.
 
     The files keep their own errors and add-ons, and a write-back describes its own risks.
     """
+    from advisor.actions.export.file import reject_outdated_names  # slow to import
+
+    if write_back.source.text is None:
+        return None
+    try:
+        result = generate()
+    except ExportError:  # it includes the changes that are left to the owner
+        if write_back.unwritten:
+            return None
+        raise
+    if write_back.source.is_copy and output:
+        reject_outdated_names(request, result.export, Path(output))
     export = replace(result.export, unsupported_addons=())
-    return replace(
-        result, export=export, warning="", risks=(), refused=result.added_errors, other_errors=()
-    )
+    return replace(result, export=export, warning="", risks=(), refused=(), other_errors=())

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
 from typing import Final
 
 from advisor.evaluate import Evaluation
@@ -93,13 +92,3 @@ def _may_have_unlisted_public_subnets(design: Design) -> bool:
     The load balancer controller discovers subnets in the whole VPC.
     """
     return vpc_exists(design) and design.network.vpc_has_public_subnets is not False
-
-
-def remove_known_errors(errors: Iterable[Finding], known: Sequence[Finding]) -> tuple[Finding, ...]:
-    """Return ``errors`` without those that ``known`` has for the same node groups or subnets."""
-    return tuple(error for error in errors if not _is_known(error, known))
-
-
-def _is_known(error: Finding, known: Sequence[Finding]) -> bool:
-    """Return whether a ``known`` finding of the same rule covers all that ``error`` names."""
-    return any(error.rule == old.rule and set(error.elements) <= set(old.elements) for old in known)

@@ -416,6 +416,7 @@ def _save(
 ) -> None:
     """Save, and say what has changed since the design in ``edit``, and what is still missing."""
     from advisor.cli.creating.ask_edit import print_difference
+    from advisor.cli.creating.ask_verdict import print_export_verdict
     from advisor.cli.creating.dialogue import summarize_design_status
     from advisor.model.queries.api_access import describe_allowlist_fault
     from advisor.plan.addresses.table import build_address_table
@@ -441,33 +442,10 @@ def _save(
     if fault := describe_allowlist_fault(session.design):
         print_status(f"Warning: {fault}")
     print_missing_oidc_answers(session.design, target.reference)
-    _print_export_obstacles(session, target.reference)
+    print_export_verdict(session, edit[0], saved.path, target.reference, store)
     _print_offer(session, target.reference)
     _print_newer_choice(session, target.reference)
     _print_budget_offer(session, target.reference)
-
-
-def _print_export_obstacles(session: Session, reference: str) -> None:
-    """Name the errors that will stop the export, while the answers that caused them are at hand."""
-    from advisor.rules import Severity
-
-    design, findings = session.design, session.evaluation.findings
-    if not (findings.count(Severity.ERROR) or findings.refused):
-        return
-    from advisor.actions.export.design import export_and_check_design
-    from advisor.report.changes.difference import format_fix_command
-
-    target = design.provisioner.tool.value
-    try:
-        result = export_and_check_design(target, design, session.catalog, session.evaluate)
-    except AdvisorError:  # the design may be meant for another target than its tool
-        return
-    for finding in result.refused:
-        print_status(
-            f"Warning: {finding.rule} will stop the export. {finding.message} {finding.remedy}"
-        )
-        if command := format_fix_command([finding], session.rules, reference):
-            print_status(f"To fix it, run: {command}")
 
 
 def _print_offer(session: Session, reference: str) -> None:

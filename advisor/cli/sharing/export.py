@@ -68,7 +68,8 @@ def export(
     it disrupts and what it costs.
 
     If DESIGN is an import and -o names files of the same cluster, only your changes are made in
-    them, and what was edited there since is kept. Any other file that is replaced is copied first.
+    them, and what was edited there since is kept. Only errors that your changes add can stop that.
+    Any other file that is replaced is copied first.
 
     Exits with 1 and writes nothing if TARGET would reject the design, or the cluster could not
     start. Exits with 2 and writes nothing if that would replace a file in DIR that you wrote or
@@ -147,6 +148,9 @@ def _carry_out(
     match plan:
         case plans.RejectedExport():
             return ExitCode.FINDINGS
+        case plans.WriteBackExport(is_refused=True):
+            _report_refusal(plan.write_back)
+            return ExitCode.FINDINGS
         case plans.WriteBackExport():
             files = plan.result.export.files if plan.result else ()
             for line in view.screen.wrap(report.describe_unwritten_files(files)):
@@ -164,6 +168,18 @@ def _carry_out(
     if verbose:
         report_details(cluster, report.format_approximations(plan.result.export, view))
     return ExitCode.OK
+
+
+def _report_refusal(write_back: WriteBack) -> None:
+    from advisor.report.changes.write_back import describe_refusal, describe_unwritten_changes
+    from advisor.report.wording.findings import finding_lines
+
+    screen = detect_screen(stderr=True)
+    print_status(f"{describe_refusal(write_back)}:")
+    for finding in write_back.edit.rejections:
+        print_status("\n".join(["", *finding_lines(finding, screen=screen)]))
+    steps = screen.wrap_each(describe_unwritten_changes(write_back.unwritten))
+    print_status("\n".join(["", *steps, "Nothing was written. To write anyway, add --force."]))
 
 
 def _save_write_back(cluster: api.Cluster, write_back: WriteBack, *, dry_run: bool) -> int:

@@ -156,10 +156,10 @@ def _describe_field(
 
 
 def _describe_entries(path: str, old: object, new: object) -> str:
-    """Name the entries that a list loses and gains, unless it keeps none or is one of records."""
+    """Name the entries that a list loses and gains, unless it keeps none or has other records."""
     if not (isinstance(old, list) and isinstance(new, list) and any(each in new for each in old)):
         return ""
-    if not all(isinstance(each, str) for each in old):
+    if path != "network.subnets" and not all(isinstance(each, str) for each in old):
         return ""
     removed = [label_value(path, [each]) for each in old if each not in new]
     added = [label_value(path, [each]) for each in new if each not in old]

@@ -39,6 +39,7 @@ from advisor.formats.capa.workers import (
     build_node_group_objects,
 )
 from advisor.formats.editing.corrected_values import is_az_rebalance_turned_off
+from advisor.formats.editing.group_copies import Identity, relabel
 from advisor.formats.exporting.comments import strip_comments
 from advisor.formats.reader_context import (
     DocumentView,
@@ -390,6 +391,14 @@ class _NodeGroupPatcher:
         name = self.sheet.find_unused_name(str(found["kind"]), name)
         found = _relabel_copied_group(found, old, name)
         found["metadata"]["name"] = name
+        zones = (min(each.zones) if len(each.zones) == 1 else "" for each in (before, after))
+        sibling, own = map(Identity, (old, name), zones)
+        for section in (found, found["spec"]["template"]):
+            if isinstance(metadata := section.get("metadata"), dict):
+                labels = metadata.keys() & {"labels", "annotations"}
+                metadata |= {key: relabel(metadata[key], sibling, own) for key in labels}
+        if "selector" in found["spec"]:
+            found["spec"]["selector"] = relabel(found["spec"]["selector"], sibling, own)
         machine = found["spec"]["template"]["spec"]
         references = (
             machine.get("infrastructureRef"),

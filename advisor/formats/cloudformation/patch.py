@@ -23,6 +23,11 @@ from advisor.formats.aws.writing.pod_networking import extends_existing_vpc
 from advisor.formats.cloudformation.access_edits import align_entries, identify_access_resources
 from advisor.formats.cloudformation.reading.functions import EvaluatedResource, IntrinsicEvaluator
 from advisor.formats.cloudformation.reading.names import find_name_usages, find_undefined_names
+from advisor.formats.cloudformation.sibling_copies import (
+    copy_resource,
+    find_sibling,
+    is_same_template,
+)
 from advisor.formats.import_result import ImportedField, ImportResult, Place, ValueOrigin
 from advisor.formats.importer import import_file
 from advisor.formats.importing.node_groups import ROOT_DEVICES
@@ -154,9 +159,7 @@ class _ExportChangeApplier:
         for name, resource in self._wanted.items():
             if name in new:
                 place: Place = (0, "Resources", self._names[name])
-                changes.append(
-                    DocumentEdit(EditOperation.SET, place, self._adapt_new_resource(resource))
-                )
+                changes.append(DocumentEdit(EditOperation.SET, place, self._build_resource(name)))
             elif name in self._base and name in self._names and not _is_iam_resource(resource):
                 changes += self._diff_resource(name, resource, new)
         gone = [name for name in self._base if name not in self._wanted and name in self._names]
@@ -178,6 +181,9 @@ class _ExportChangeApplier:
         resource = self._wanted[name]
         if "Condition" in resource:
             return False  # optional, depends on a parameter that the user supplies
+        if (sibling := find_sibling(name, self._base)) and sibling not in self._names:
+            # The owner's group does without a launch template, and so does its copy.
+            return not is_same_template(resource, self._base[sibling])
         if name not in self._base:
             # The log group must exist first, so it cannot be named after a generated name.
             is_unnamed = _get_cluster_name(self._theirs) is None
@@ -202,6 +208,17 @@ class _ExportChangeApplier:
                 free = f"{name}N{number}"
             taken.add(free)
             self._names[name] = free
+
+    def _build_resource(self, name: str) -> Tree:
+        """Return a new resource, as a copy of the owner's sibling if there is one."""
+        wanted, sibling = self._wanted[name], find_sibling(name, self._base)
+        if sibling is None or sibling not in self._names:
+            return self._adapt_new_resource(wanted)
+        exported, wanted = map(self._adapt_new_resource, (self._base[sibling], wanted))
+        if _MISSING in str(wanted["Properties"].get("LaunchTemplate")):
+            del exported["Properties"]["LaunchTemplate"], wanted["Properties"]["LaunchTemplate"]
+        stated = self._theirs["Resources"][self._names[sibling]]
+        return copy_resource(stated, exported, wanted, name)
 
     def _adapt_new_resource(self, resource: Tree) -> Tree:
         found = {
@@ -610,6 +627,13 @@ def _apply_direct_edits(theirs: Tree, base: list[Tree], ours: list[Tree]) -> Tre
     is_renamed = _get_cluster_name(theirs) != _get_cluster_name(base[0])
     if is_renamed and _adds_log_group(base[0], ours[0]):
         raise ValueError("the exported log group is named after another cluster")
+    stated, old, new = (tree["Resources"] for tree in (theirs, base[0], ours[0]))
+    copies = {
+        name: copy_resource(stated[sibling], old[sibling], resource, name)
+        for name, resource in new.items()
+        if (sibling := find_sibling(name, old)) and sibling in stated
+    }
+    ours = [ours[0] | {"Resources": new | copies}]
     edits = compute_three_way_edits([theirs], base, ours, called=_identify_element)
     found: Tree = apply_edits([theirs], edits)[0]
     return found

@@ -10,10 +10,17 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.formats.editing.corrected_values import is_az_rebalance_turned_off
+from advisor.formats.editing.group_copies import (
+    Identity,
+    copy_sibling,
+    differs_only_in_place,
+    relabel,
+    remove_keys,
+)
 from advisor.formats.eksctl.access_edits import align_access, identify_element
 from advisor.formats.reader_context import get_nested, slugify_name
 from advisor.formats.yaml.documents import Tree
-from advisor.formats.yaml.merge import DocumentEdit, apply_edits, compute_three_way_edits
+from advisor.formats.yaml.merge import DocumentEdit, compute_three_way_edits
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.plan.network.eksctl_network import needs_network_stack
 from advisor.plan.network.pod_subnets import list_new_pod_subnets
@@ -31,6 +38,10 @@ _FIELDS_REQUIRING_VOLUME_SIZE: Final = frozenset(
 """Volume fields that eksctl accepts only together with ``volumeSize``."""
 _PLACEMENT_FIELDS: Final = frozenset({"availabilityZones", "subnets", "localZones"})
 """Fields that set a node group's placement."""
+_ZONAL_FIELDS: Final = ("capacityReservation.capacityReservationTarget", "placement", "outpostARN")
+_LABELS: Final = ("labels", "tags", "taints", "instanceName", "instancePrefix")
+_DESIRED: Final = "desiredCapacity"
+_LIMITS: Final = ("minSize", "maxSize")
 _SSH_KEY_FIELDS: Final = ("publicKeyName", "publicKeyPath", "publicKey")
 _ALL_LOGS: Final = ("all", "*")
 
@@ -62,6 +73,7 @@ def compute_edits(
                 ]
         _add_empty_groups_to_base(groups, before, after, key)
         _disable_ssh_explicitly(groups, before, after, key)
+        _omit_implied_limits(groups, before, after, key)
         _restore_az_rebalance(before.get(key), designs)
         _inherit_sibling_settings(groups, before, after, key)
     _ensure_volume_size_is_written(theirs, before, after)
@@ -123,6 +135,15 @@ def _disable_ssh_explicitly(theirs: Sequence[Tree], base: Tree, ours: Tree, key:
             group.setdefault("ssh", {"allow": False})
 
 
+def _omit_implied_limits(theirs: Sequence[Tree], base: Tree, ours: Tree, key: str) -> None:
+    """Leave the limits of a fixed group to eksctl, which takes them from ``desiredCapacity``."""
+    fixed = {g["name"] for g in theirs if g.keys() & {*_LIMITS, _DESIRED} == {_DESIRED}}
+    for group in _iter_mappings(ours.get(key)):
+        if group["name"] in fixed and all(group.get(k) == group.get(_DESIRED) for k in _LIMITS):
+            old = (each for each in _iter_mappings(base.get(key)) if each["name"] == group["name"])
+            group |= {limit: each[limit] for each in old for limit in _LIMITS if limit in each}
+
+
 def _restore_az_rebalance(base_groups: Any, designs: tuple[Design, Design]) -> None:
     """Drop the suspension that an export adds on its own, so that the edit has to write it."""
     for group in _iter_mappings(base_groups):
@@ -156,24 +177,35 @@ def _inherit_sibling_settings(theirs: Sequence[Tree], base: Tree, ours: Tree, ke
     stated = {group["name"]: group for group in theirs if group["name"] in before}
     groups: list[Tree] = ours.get(key) or []
     for i, group in enumerate(groups):
-        like = next((name for name in stated if _are_sibling_groups(group, before[name])), None)
-        if group["name"] not in before and like is not None:
-            tree = stated[like]
-            found = apply_edits([tree], compute_three_way_edits([tree], [before[like]], [group]))[0]
-            if "availabilityZones" in group:
-                found.pop("subnets", None)  # eksctl accepts only one of the two
-            groups[i] = found
+        if group["name"] in before:
+            continue
+        siblings = [name for name in stated if _are_sibling_groups(group, before[name])]
+        siblings += (name for name in stated if differs_only_in_place(group, before[name]))
+        if siblings:
+            groups[i] = _copy_group(stated[siblings[0]], before[siblings[0]], group)
+
+
+def _copy_group(stated: Tree, exported: Tree, wanted: Tree) -> Tree:
+    copy = copy_sibling(stated, exported, wanted)
+    old, new = _identify_group(exported), _identify_group(wanted)
+    remove_keys(copy, ["iam.instanceRoleName"])  # each group's stack would create this role
+    if new.zone and new.zone != old.zone:
+        remove_keys(copy, _ZONAL_FIELDS)
+    if "availabilityZones" in wanted:
+        copy.pop("subnets", None)  # eksctl accepts only one of the two
+        copy["availabilityZones"] = wanted["availabilityZones"]
+    return copy | {key: relabel(copy[key], old, new) for key in _LABELS if key in copy}
+
+
+def _identify_group(group: Tree) -> Identity:
+    zones = group.get("availabilityZones") or []
+    return Identity(group["name"], zones[0] if len(zones) == 1 else "")
 
 
 def _are_sibling_groups(one: Tree, other: Tree) -> bool:
     """Return whether two node groups have the same name, apart from an AZ suffix."""
-    return not _get_names_without_zone_suffix(one).isdisjoint(_get_names_without_zone_suffix(other))
-
-
-def _get_names_without_zone_suffix(group: Tree) -> set[str]:
-    zones = group.get("availabilityZones") or []
-    zone = f"-{zones[0]}" if len(zones) == 1 else ""
-    return {group["name"].removesuffix(zone)}
+    first, second = (_identify_group(group) for group in (one, other))
+    return first.name.removesuffix(f"-{first.zone}") == second.name.removesuffix(f"-{second.zone}")
 
 
 def _align_instance_type_fields(exported: Tree, stated: Tree) -> Tree:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final
 
@@ -11,9 +11,11 @@ from advisor.formats.editing.corrected_values import is_az_rebalance_turned_off
 from advisor.formats.kops.access_edits import align_mappings, identify_element
 from advisor.formats.kops.import_context import LABEL, KopsImportContext
 from advisor.formats.kops.reading.cluster import import_manifests
+from advisor.formats.kops.sibling_copies import copy_siblings
 from advisor.formats.reader_context import slugify_name
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.merge import DocumentEdit, EditOperation, compute_three_way_edits
+from advisor.model.values.zone_names import rename_for_zone
 from advisor.model.vocabulary import ContainerRuntime
 
 if TYPE_CHECKING:
@@ -237,6 +239,7 @@ def compute_edits(
         carry_over_user_values(case, ours, designs),
     )
     base, ours = align_mappings(case.spec.value, base, ours)
+    ours = copy_siblings(case.manifest, base, ours)
     return compute_three_way_edits(documents, base, ours, _EXCLUSIVE, identify_element)
 
 
@@ -273,28 +276,36 @@ def _match_non_worker_group_names(
     etcd member replaces it.
     """
     zones = {each["name"]: each["zone"] for each in trees[0]["spec"]["subnets"]}
-    waiting: dict[tuple[str, str], list[str]] = {}
-    for group in case.manifest.groups:
-        for zone in group.zones[:1]:
-            waiting.setdefault((group.role, zone), []).append(group.name)
-    for each in trees[1:]:
-        role = str(each["spec"].get("role"))
-        found = waiting.get((role, zones.get(each["spec"]["subnets"][0], "")))
-        if role != "Node" and found:
-            yield each["metadata"]["name"], found.pop(0)
+    stated = [(g.role, g.zones[0], g.name) for g in case.manifest.groups if g.zones]
+    exported = (
+        (each["spec"]["role"], zones.get(each["spec"]["subnets"][0], ""), each["metadata"]["name"])
+        for each in trees[1:]
+        if each["spec"]["role"] != "Node"
+    )
+    return _match_names(stated, exported)
 
 
 def _match_subnet_names(
     case: KopsImportContext, exported: Sequence[Tree]
 ) -> Iterator[tuple[str, str]]:
     """Pair exported and user subnets that have the same AZ and type, in file order."""
-    waiting: dict[tuple[str, str], list[str]] = {}
-    for subnet in case.manifest.subnets:
-        waiting.setdefault((subnet.zone, subnet.kind), []).append(subnet.name)
-    for each in exported:
-        found = waiting.get((str(each["zone"]), str(each["type"])))
-        if found:
-            yield str(each["name"]), found.pop(0)
+    stated = [(subnet.kind, subnet.zone, subnet.name) for subnet in case.manifest.subnets]
+    return _match_names(stated, ((each["type"], each["zone"], each["name"]) for each in exported))
+
+
+def _match_names(
+    stated: Sequence[tuple[str, str, str]], exported: Iterable[tuple[str, str, str]]
+) -> Iterator[tuple[str, str]]:
+    """Pair names by kind and AZ. A new one is named like the user's last of its kind."""
+    waiting, taken = list(stated), [name for _, _, name in stated]
+    for kind, zone, name in exported:
+        if same := next((each for each in waiting if each[:2] == (kind, zone)), None):
+            waiting.remove(same)
+            yield name, same[2]
+        elif siblings := [each for each in stated if each[0] == kind]:
+            _, old_zone, old_name = siblings[-1]
+            taken.append(rename_for_zone(old_name, old_zone, zone, taken))
+            yield name, taken[-1]
 
 
 def _rename_in_document(document: Tree, names: _KopsNameMapping) -> Tree:

@@ -7,6 +7,7 @@ ranges instead, and accepts the result only if it parses to the expected documen
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import product
@@ -188,6 +189,7 @@ def render_json(value: Any, step: str = "", margin: str = "") -> str:
 # Edits
 
 _BYTE_ORDER_MARK: Final = "\ufeff"
+_QUOTED_PLACEHOLDER: Final = re.compile(r'(?m)(?<=[:-] )"(.*(?:\$|\{\{|<).*)"(?=\r?$)')
 
 
 class NotMergedError(AdvisorError):
@@ -250,9 +252,20 @@ def _apply_replacements(text: str, edits: Sequence[DocumentEdit]) -> str:
     ):
         if cut.start < at:
             raise ValueError("two edits of the same lines")
-        pieces += [body[at : cut.start], cut.text]
+        pieces += [body[at : cut.start], _unquote_placeholders(cut.text, body)]
         at = cut.end
     return mark + "".join(pieces) + body[at:]
+
+
+def _unquote_placeholders(new: str, text: str) -> str:
+    """Write a placeholder without quotes if ``text`` does, because it may stand for a number."""
+
+    def unquote(match: re.Match[str]) -> str:
+        bare = match[1].replace('\\"', '"')
+        is_bare = re.search(rf"(?m)[:-] +{re.escape(bare)}[ \t\r]*(#|$)", unmask_expressions(text))
+        return bare if is_bare else match[0]
+
+    return _QUOTED_PLACEHOLDER.sub(unquote, new)
 
 
 def _replacement_sort_key(of: tuple[_TextReplacement, int]) -> tuple[int, int, int]:

@@ -11,6 +11,7 @@ from advisor.decisions.recommended_settings import build_recommended_settings
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design
 from advisor.plan.network.endpoints import add_required_endpoints, list_required_endpoints
+from advisor.recommend.answers.added_zones import equip_added_zones
 from advisor.recommend.answers.needed_resources import build_existing_vpc_settings
 
 
@@ -29,6 +30,7 @@ def apply_patch(design: Design, patch: Mapping[str, Value], *, keep: Collection[
 
 def complete_settings(before: Design, after: Design, keep: Collection[str]) -> Design:
     """Give whatever ``after`` adds its recommended settings and its VPC endpoints."""
+    after = equip_added_zones(before, after)
     settings = build_recommended_settings(before, after)
     settings |= build_existing_vpc_settings(before, after)
     if settings := {path: value for path, value in settings.items() if path not in keep}:

@@ -77,6 +77,7 @@ def advice_data(advice: AdviceResult) -> dict[str, Any]:
         ],
         "field_edits": [
             {"path": e.path, "where": e.where, "effect": e.effect, "made": e.made}
+            | ({"step": e.step} if e.step else {})
             for e in advice.field_edits
         ],
         "unwritten": advice.edit_error and advice.edit_error.message,
@@ -233,6 +234,7 @@ def format_manual_steps(
     yield from _format_field_edits(
         advice.field_edits, "Changed" if in_place else "Would change", screen
     )
+    yield from screen.wrap_each(advice.verified_edit.copies if advice.verified_edit else ())
     for file in advice.extra_files:
         yield (
             f"\nBefore you apply the changes, create this file at the path that the diff refers "
@@ -277,7 +279,7 @@ def _format_field_edits(
     for edit in edits:
         field = _NODE_GROUP_PATH.sub("", edit.path)
         file = edit.where.partition(_LINE)[0]
-        alike.setdefault((field, edit.made, file, edit.effect), []).append(edit)
+        alike.setdefault((field, edit.made, file, edit.step or edit.effect), []).append(edit)
     for (_, made, file, effect), same in alike.items():
         verb = automatic_verb if made else "Manually change"
         changes = [f"{name_setting(edit.path)} at {printable(edit.where, 300)}" for edit in same]

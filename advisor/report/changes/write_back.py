@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
+from advisor.actions.editing.manual_changes import WAITS, describe_step
 from advisor.actions.editing.write_back import UnwrittenChange, WriteBack
 from advisor.changes.losses import describe_other_losses
 from advisor.model.text import printable
@@ -20,7 +21,8 @@ from advisor.report.wording.repairs import describe_unapplied, value_text
 def describe_write_back(write_back: WriteBack) -> Iterator[str]:
     """Yield the warnings that precede ``list_rollout_steps``."""
     yield from describe_other_losses(write_back.edit.rollout_losses)
-    yield from map(describe_unwritten_change, write_back.unwritten)
+    yield from describe_unwritten_changes(write_back.unwritten)
+    yield from write_back.edit.copies
     for shared in write_back.shared_edits:
         name = printable(shared.name, 300)
         if shared.changes:
@@ -51,13 +53,34 @@ def list_write_warnings(write_back: WriteBack) -> list[str]:
     return list(dict.fromkeys((*urgent, *unconfirmed, *describe_write_back(write_back))))
 
 
+def describe_refusal(write_back: WriteBack) -> str:
+    """Say for which errors the edited files would be rejected; empty if they would not."""
+    if not (errors := write_back.edit.rejections):
+        return ""
+    rules = ", ".join(dict.fromkeys(error.rule for error in errors))
+    if not any(error.refused_by for error in errors):
+        return f"The edited files describe a cluster that cannot start ({rules})"
+    return f"{write_back.source.format} or AWS would reject the edited files ({rules})"
+
+
+def describe_unwritten_changes(changes: Iterable[UnwrittenChange]) -> list[str]:
+    """Describe the manual changes, without those that a manual step includes."""
+    return [describe_unwritten_change(each) for each in changes if each.reason != WAITS]
+
+
 def describe_unwritten_change(unwritten: UnwrittenChange) -> str:
     """Name a change that the user has to make manually, with the reason."""
     change = unwritten.change
-    if change.is_list_item:
+    if unwritten.reason == WAITS:
+        what = printable(change.path, 200)
+    elif change.is_list_item:
         what = f"{'adding' if change.old is None else 'removing'} {printable(change.path, 200)}"
     else:
         what = (
             f"{printable(change.path, 200)}: {value_text(change.old)} -> {value_text(change.new)}"
         )
-    return f"Not written: {what}, because {unwritten.reason}."
+    text = f"Not written: {what}, because {unwritten.reason}."
+    if unwritten.step:
+        return f"{text} {describe_step(unwritten.where, unwritten.step)}"
+    has_place = unwritten.where and unwritten.reason != WAITS
+    return f"{text} Make the change at {printable(unwritten.where, 300)}." if has_place else text

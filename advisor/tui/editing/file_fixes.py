@@ -42,10 +42,11 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         caveat = "This changes only the design." if is_imported(work.design) else ""
         return CheckedFix(caveat=caveat)
     from advisor.actions.editing.file_edits import format_file_edits, list_file_edits
+    from advisor.actions.editing.manual_changes import describe_step
     from advisor.actions.fix.verified_fixes import explain_unconfirmed_fix
     from advisor.report.changes.write_back import (
         describe_rollout_effects,
-        describe_unwritten_change,
+        describe_unwritten_changes,
     )
 
     cluster, source = work.cluster, work.original.files.input
@@ -69,13 +70,15 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
         diff = format_file_edits(list_file_edits(edit))
         known = set(describe_rollout_effects(now))
         effects = [text for text in describe_rollout_effects(then) if text not in known]
-        unwritten = [describe_unwritten_change(u) for u in then.unwritten if u not in now.unwritten]
+        unwritten = describe_unwritten_changes(u for u in then.unwritten if u not in now.unwritten)
     except AdvisorError as error:
         text = f"{caveat}: {error.message.splitlines()[0]}"
         # As a pending edit, it would keep all others from being written.
         return CheckedFix(rejection=text) if cluster else CheckedFix(caveat=text)
     if cluster and not diff:
-        return CheckedFix(obstacle=f"No automatic fix: {name} needs a manual change.")
+        steps = (describe_step(u.where, u.step) for u in then.unwritten if u.step)
+        obstacle = " ".join((f"No automatic fix: {name} needs a manual change.", *steps))
+        return CheckedFix(obstacle=obstacle)
     reason = explain_unconfirmed_fix(fix.repair, edit) if fix.repair else ""
     if edit.added_errors:
         error_found = edit.added_errors[0]
@@ -84,7 +87,9 @@ def check_fix_in_file(work: OpenDesign, fix: ProblemFix) -> CheckedFix:
     losses = tuple(loss for loss in then.edit.rollout_losses if loss not in now.edit.rollout_losses)
     if reason:
         return CheckedFix(diff, tuple(effects), f"{caveat}: {reason}.", losses=losses)
-    return CheckedFix(diff, (*unwritten, *effects), "" if diff else f"{caveat}.", losses=losses)
+    return CheckedFix(
+        diff, (*unwritten, *edit.copies, *effects), "" if diff else f"{caveat}.", losses=losses
+    )
 
 
 def find_applied_part(work: OpenDesign, fix: ProblemFix) -> ProblemFix | None:

@@ -17,22 +17,25 @@ ERRORS = (SimpleNamespace(rule="NET-046", elements=()),)
 
 
 @pytest.mark.parametrize(
-    ("output", "known", "overrides", "expected"),
+    ("output", "added", "overrides", "expected", "is_refused"),
     [
-        (None, ERRORS, plan.OVERWRITE, plan.RejectedExport),
-        (None, (), plan.Override.ERRORS, plan.StreamExport),
-        ("own.yaml", (), plan.Override.NOTHING, plan.RejectedExport),
-        ("own.yaml", ERRORS, plan.Override.NOTHING, plan.WriteBackExport),
+        (None, (), plan.OVERWRITE, plan.RejectedExport, False),
+        (None, (), plan.Override.ERRORS, plan.StreamExport, False),
+        ("own.yaml", ERRORS, plan.OVERWRITE, plan.WriteBackExport, True),
+        ("own.yaml", ERRORS, plan.Override.ERRORS, plan.WriteBackExport, False),
+        ("own.yaml", (), plan.Override.NOTHING, plan.WriteBackExport, False),
     ],
 )
-def test_only_added_errors_stop_a_write_back(monkeypatch, output, known, overrides, expected):
-    own = SimpleNamespace(source=SimpleNamespace(text="", is_copy=False))
-    monkeypatch.setattr("advisor.actions.export.file.plan_export_write_back", lambda *_, **__: own)
-    result = ExportResult(
-        presets.load("dev"), Export("kops", "", ()), ERRORS, original_errors=known
+def test_only_added_errors_stop_a_write_back(
+    monkeypatch, output, added, overrides, expected, is_refused
+):
+    own = SimpleNamespace(
+        source=SimpleNamespace(text="", is_copy=False), edit=SimpleNamespace(rejections=added)
     )
+    monkeypatch.setattr("advisor.actions.export.file.plan_export_write_back", lambda *_, **__: own)
+    result = ExportResult(presets.load("dev"), Export("kops", "", ()), ERRORS)
     planned = plan.plan_export(own, "kops", output, lambda: result, overrides=overrides)
-    assert type(planned) is expected
+    assert (type(planned), getattr(planned, "is_refused", False)) == (expected, is_refused)
 
 
 @pytest.mark.parametrize(

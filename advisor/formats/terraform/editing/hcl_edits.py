@@ -6,7 +6,7 @@ Added lines are laid out as ``terraform fmt`` would, and leave the alignment of 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
@@ -269,6 +269,15 @@ class HclSource:
         before = self._read_line_up_to(at)
         gap = " " if before.strip() else f"\n{before.decode()}"
         return self._edit(at, at, f"{expression},{gap}")
+
+    def list_elements(self) -> list[HclSource]:
+        """Return the elements, if this is a list in brackets."""
+        return self._list_elements() if self._node.type == "tuple" else []
+
+    def append(self, expressions: Sequence[str]) -> TextEdit:
+        """Return the edit that adds last elements to this list."""
+        wanted = [*(element.text for element in self.list_elements()), *expressions]
+        return self._replace_elements(wanted, is_ordered=True)
 
     def append_block(self, header: str, arguments: Mapping[str, str]) -> TextEdit:
         """Return the edit that adds a top-level block below this one. Arguments are expressions."""

@@ -7,9 +7,12 @@ that the module version uses. Every other change is reported as a manual step.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
+from ipaddress import ip_network
+from itertools import combinations
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.changes import EditFacts, merge_edit_facts
@@ -25,7 +28,7 @@ from advisor.formats.terraform.editing.effects import describe_update
 from advisor.formats.terraform.editing.module_inputs import find_known_call
 from advisor.formats.terraform.editing.other_readers import find_other_readers
 from advisor.formats.terraform.editing.placement import Placement, list_text_edits
-from advisor.formats.terraform.editing.planner import ChangePlanner, PlannedChange
+from advisor.formats.terraform.editing.planner import SUBNETS, ZONES, ChangePlanner, PlannedChange
 from advisor.formats.terraform.editing.rollout import RolloutPlanner
 from advisor.formats.terraform.editing.version_pins import Configuration
 from advisor.formats.terraform.reading.documents import list_cluster_addresses
@@ -33,6 +36,9 @@ from advisor.formats.terraform.reading.static_plan import find_first_syntax_erro
 from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design
+from advisor.plan.layout import subnets
+from advisor.plan.network.added_subnets import list_added_zones, list_model_subnets
+from advisor.plan.network.eks_subnets import list_eks_subnet_zones
 
 if TYPE_CHECKING:
     from advisor.catalog import Catalog
@@ -71,6 +77,8 @@ def patch_files(
     _record_other_readers(configuration, planned, edited.configuration)
     # A derived field needs no edit if it follows another one.
     made = {p for p, new in changes.items() if edited.files and _has_value(edited.imported, p, new)}
+    if ZONES in made:  # an expression may give the new subnets other CIDRs than the planned ones
+        made.add(SUBNETS)
     return texts, _report_changes(changes, planned, before, name, catalog, made)
 
 
@@ -208,6 +216,8 @@ class _Verifier:
             return "the edited configuration would be invalid"
         if not all(_has_value(after, path, self._changes[path]) for path in placed):
             return "an edit of the argument does not decide the value"
+        if ZONES in placed and (fault := _find_zone_fault(self._before.design, after.design)):
+            return fault
         if other := self._find_side_effect(after):
             return f"an edit would also change {other}"
         return _EditedFiles(files, after, edited)
@@ -221,9 +231,28 @@ class _Verifier:
             match = NODE_GROUP_FIELD.match(each.path)
             if each.how is ValueOrigin.READ and match and match[1] not in requested:
                 stated.add(each.path)
+        requested_fields = {*self._changes, *([SUBNETS] if ZONES in self._changes else [])}
         changed = paths.list_changed_fields(self._before.design, after.design)
-        others = (path for path, _, _ in changed if path in stated and path not in self._changes)
+        others = (path for path, _, _ in changed if path in stated - requested_fields)
         return next(others, "")
+
+
+def _find_zone_fault(before: Design, after: Design) -> str:
+    """Return why the edited files do more or less than adding AZs; empty if they do just that."""
+    old, new = subnets(before), subnets(after)
+    if not set(old) <= set(new):
+        return "an edit would also move the existing subnets"
+    added = list_added_zones(before, after)
+    roles = Counter(subnet.role for subnet in list_model_subnets(before, ()))
+    if any(roles - Counter(s.role for s in new if s.zone == zone) for zone in added):
+        return "an expression decides the subnets"
+    if any(
+        one.overlaps(other) for one, other in combinations((ip_network(s.cidr) for s in new), 2)
+    ):
+        return "the new subnets would overlap with others"
+    if set(list_eks_subnet_zones(before)) != set(list_eks_subnet_zones(after)):
+        return "the cluster's own subnets would get the AZ too"
+    return ""
 
 
 def _group_by_field(changed: Iterable[str]) -> list[list[str]]:

@@ -10,7 +10,9 @@ from typing import Any, Final
 
 from advisor.changes import EditFacts
 from advisor.changes.edit_facts import record_ignored_field
+from advisor.errors import AdvisorError
 from advisor.formats.import_result import ImportResult, ValueOrigin
+from advisor.formats.terraform.editing.added_zones import place_added_zones
 from advisor.formats.terraform.editing.arguments import (
     AUTO_SCALING_GROUP,
     CREATOR_ADMIN,
@@ -40,12 +42,15 @@ from advisor.formats.terraform.hcl.writer import quote_string, to_identifier
 from advisor.formats.terraform.module_model import EKS_MODULE, VPC_MODULE
 from advisor.formats.terraform.references import split_address
 from advisor.model import paths
+from advisor.model.changes import apply_changes
 
 _ADDONS: Final = {
     "addons.metrics_server": "metrics-server",
     "identity.pod_identity": "eks-pod-identity-agent",
 }
 """The add-ons that work without an IAM role or settings."""
+ZONES: Final = "placement.zones"
+SUBNETS: Final = "network.subnets"
 _VPC_MODULE_FIELDS: Final = {
     "network.nat.mode": Effect.UNKNOWN,
     "network.flow_logs": Effect.CREATES,
@@ -112,6 +117,8 @@ class ChangePlanner:
             if path in _ADDONS or path in _VPC_MODULE_FIELDS or path == "identity.irsa":
                 planned.effect = _VPC_MODULE_FIELDS.get(path, Effect.CREATES)
                 planned.placement = self._place_new_resources(path, self._changes[path])
+            elif path == ZONES:
+                planned.placement, planned.also_sets = self._place_zones(), (SUBNETS,)
             else:
                 self._plan_argument(path, planned)
         except NotEditableError as error:
@@ -219,6 +226,18 @@ class ChangePlanner:
         for each in settings:
             placement.extend(self._place_exclusively(each))
         return placement
+
+    def _place_zones(self) -> Placement:
+        owner, cluster = self.finder.find_resource("network.vpc_cidr"), self.finder.cluster
+        call = find_known_call(self._configuration, owner.address) if owner else None
+        if call is None or cluster is None or call.package != VPC_MODULE:
+            raise NotEditableError("resources must be added or removed")
+        changes = {path: new for path, new in self._changes.items() if path in (ZONES, SUBNETS)}
+        try:
+            designs = self._design, apply_changes(self._design, changes)
+        except AdvisorError:  # a node group is still in an AZ that is removed
+            raise NotEditableError(NO_ARGUMENT) from None
+        return place_added_zones(self._configuration, call, cluster.address, designs)
 
     def _place_addon_resource(self, cluster: str, addon: str) -> Placement:
         block = open_source(self._configuration, self._configuration.locate(cluster))

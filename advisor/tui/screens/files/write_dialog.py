@@ -17,7 +17,7 @@ from advisor.formats.steps.summary import ListedStep, needs_script, summarize_st
 from advisor.model.text import printable
 from advisor.report.changes.edit_effects import describe_obstacle
 from advisor.report.changes.notice import build_edit_notice
-from advisor.report.changes.write_back import list_write_warnings
+from advisor.report.changes.write_back import describe_refusal, list_write_warnings
 from advisor.tui.rendering.command_steps import CommandBlock, copy_block, name_block, split_blocks
 from advisor.tui.rendering.diffs import render_diff
 from advisor.tui.rendering.notice import render_notice
@@ -37,7 +37,8 @@ class WriteDialog(Dialog[str]):
     BINDINGS: ClassVar[list[BindingType]] = [
         CANCEL_BINDING,
         Binding("c", "dismiss(None)", show=False),
-        Binding("enter,a", "dismiss('apply')", show=False),
+        Binding("enter,a", "write(False)", show=False),
+        Binding("f", "write(True)", show=False),
         Binding("e", "export", show=False),
         Binding("y", "copy", show=False),
     ]
@@ -48,7 +49,11 @@ class WriteDialog(Dialog[str]):
         title, steps = _preview_steps(write_back.effects.rollout)
         blocks = split_blocks(steps)
         self._blocks = [block.text for block in blocks if block.text]
-        keys = {"Enter": "write", "Tab": "next pane"}
+        self._refusal = describe_refusal(write_back)
+        keys = {"f": "write anyway"} if self._refusal else {"Enter": "write"}
+        keys["Tab"] = "next pane"
+        if self._refusal:
+            notice = f"{self._refusal}. {notice}".rstrip()
         if self._blocks:
             keys["y"] = "copy"
         if offers_export:
@@ -101,6 +106,11 @@ class WriteDialog(Dialog[str]):
             pane.border_subtitle = (
                 f"{keys} {needs[pane] - height} more" if height < needs[pane] else ""
             )
+
+    def action_write(self, is_forced: bool) -> None:
+        """Confirm the edit. One that its tool rejects takes another key, as it takes --force."""
+        if is_forced == bool(self._refusal):
+            self.dismiss("apply")
 
     def action_export(self) -> None:
         """Write a full export to another path instead."""
