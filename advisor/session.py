@@ -28,7 +28,7 @@ from advisor.model.derived_fields import (
     is_field,
     list_given_fields,
 )
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists, is_imported
 from advisor.model.setup import AnswerSetup
 from advisor.recommend.answers.applying import Answer, AnswerContext, record_answer
 from advisor.recommend.answers.given import Holder, follows_from_answers
@@ -158,6 +158,7 @@ class Session:
         keeps_answers: bool = False,
         is_preset: bool = False,
         recommends: bool = False,
+        exported: Design | None = None,
     ) -> None:
         """Start a session.
 
@@ -172,6 +173,7 @@ class Session:
                 answers that the design records.
             is_preset: Whether the requests and the traffic of ``design`` are estimates.
             recommends: Whether the recommendations are accepted after the answers.
+            exported: The last export of the folder whose design this is.
         """
         self._catalog = catalog or bundled()
         self._context = AnswerContext(
@@ -181,7 +183,7 @@ class Session:
             is_preset=is_preset,
             recommends=recommends,
         )
-        self._opened = design
+        self._opened, self._exported = design, exported
         self._rules = rules
         self._recommender: Recommender | None = None
         self._judge = evaluator
@@ -269,6 +271,23 @@ class Session:
         self._recommender = None
 
     @property
+    def running_design(self) -> Design | None:
+        """What the cluster runs, without the edits since. None unless it is known to exist."""
+        design = self._design
+        if not cluster_exists(design):
+            return None
+        if self._exported is None and is_imported(design):
+            from advisor.model.documents.baseline import read_baseline  # only an import has one
+
+            if baseline := read_baseline(design):
+                return baseline.model_copy(update={"origin": design.origin})
+        return self._exported or (self._opened if cluster_exists(self._opened) else design)
+
+    def note_export(self, exported: Design | None) -> None:
+        """Record the last export of the folder that holds the design; None if it has left that."""
+        self._exported, self._recommender = exported, None
+
+    @property
     def recommender(self) -> Recommender:
         """The recommender for the session's current state."""
         if self._recommender is None:
@@ -278,6 +297,7 @@ class Session:
                 context=self._context,
                 rules=self._rules,
                 assess_setup=_assess_setup,
+                running=self.running_design,
             )
         return self._recommender
 
@@ -524,7 +544,7 @@ class Session:
         Raises ``AdvisorError`` and changes nothing if ``design`` cannot be evaluated.
         """
         self.evaluate(design)
-        self._design = self._saved = design
+        self._design = self._saved = self._opened = design
         self._undo, self._redo = [], []
         context = _forget_answers(self._context)
         self._set_context(replace(context, follows_workload=False, is_preset=False))

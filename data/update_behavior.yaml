@@ -50,6 +50,9 @@ rows:
     how: new nodes
     source: kops-addons
 
+  - fields: [etcd.topology]  # also on EKS, where the rest of etcd deploys nothing
+    how: new cluster
+    source: eks-cluster
   # Fields that deploy nothing
   - fields: [network.security_groups_for_pods]
     tools: [kops]
@@ -146,7 +149,7 @@ rows:
 
   # Fields that are fixed when a cluster is created
   - fields: [name, provisioner.tool, placement.region, placement.outpost, control_plane.managed,
-             etcd.topology, network.vpc_id, network.ip_family, network.vpc_cidr, network.pod_cidr,
+             network.vpc_id, network.ip_family, network.vpc_cidr, network.pod_cidr,
              network.service_cidr, network.non_masquerade_cidr]
     how: new cluster
     source: eks-cluster
@@ -258,11 +261,17 @@ rows:
       eksctl creates and removes NAT gateways only together with the cluster. To keep the cluster,
       change them and the default routes of the private subnets outside eksctl.
     source: eksctl-stack
-  - fields: [network.nat, network.node_subnets, control_plane.endpoint]
+  - fields: [network.nat, network.node_subnets]
     tools: [eksctl]
     when: [switches-private-cluster]
     how: new cluster
-    takes: eksctl applies privateCluster only when it creates the cluster.
+    takes: &private-cluster eksctl applies privateCluster only when it creates the cluster.
+    source: eksctl-stack
+  - fields: [control_plane.endpoint.public]
+    tools: [eksctl]
+    when: [no-nat, switches-private-cluster]
+    how: new cluster
+    takes: *private-cluster
     source: eksctl-stack
   - fields: [network.nat]
     when: [eksctl-vpc, changes-eksctl-egress]
@@ -310,6 +319,7 @@ rows:
     takes: eksctl keeps the subnets that it created the cluster with.
     source: eksctl-stack
   - fields: [network.pod_vpc_cidr, network.pod_subnets]
+    tools: [eksctl]
     when: [moves-eksctl-vpc]
     how: new cluster
     takes: >-
@@ -318,16 +328,21 @@ rows:
     source: eksctl-stack
   - fields: [placement.zones, network.node_subnets, network.custom_networking, network.subnets,
              network.subnet_layout]
-    when: [replaces-subnet]
+    when: [plans-subnets, replaces-subnet]
     how: new cluster
     takes: >-
       A subnet that is in use cannot be deleted or get another CIDR. To keep the cluster, list its
       subnets in network.subnets, and give any new ones CIDRs that are free.
     source: vpc
-  - fields: [network.pod_vpc_cidr, network.pod_subnets, network.custom_networking, placement.zones]
+  - fields: [network.pod_vpc_cidr, network.pod_subnets, network.custom_networking]
     when: [replaces-pod-subnet]
     how: new cluster
-    takes: The change deletes a pod subnet that is in use, or the NodePools that run all pods.
+    takes: &pod-subnet-in-use The change deletes a pod subnet that is in use, or the NodePools that run all pods.
+    source: vpc
+  - fields: [placement.zones]
+    when: [has-pod-subnets, replaces-pod-subnet]
+    how: new cluster
+    takes: *pod-subnet-in-use
     source: vpc
   - fields: [network.node_subnets]
     tools: [kops]

@@ -113,6 +113,7 @@ def start_session(
 ) -> Session:
     """Start editing ``design``, which is the cluster's or a copy of it."""
     context, is_stored = cluster.context, cluster.input.kind is not InputKind.PRESET
+    folder = cluster.folder_design
     return Session(
         design,
         context.evaluate,
@@ -122,6 +123,7 @@ def start_session(
         keeps_answers=keeps_answers,
         is_preset=not is_stored,
         recommends=recommends,
+        exported=folder.exported if folder else None,
     )
 
 

@@ -192,6 +192,23 @@ class Transition:
         return self.catalog.instance_type(pool.instance_types[0])
 
 
+def list_irreversible_changes(
+    running: Design | None, before: Design, after: Design, catalog: Catalog
+) -> tuple[str, ...]:
+    """Return the fields that an edit sets to values which the ``running`` cluster cannot get.
+
+    ``before`` can have earlier edits. Taking one of those back needs no new cluster.
+    """
+    if running is None:
+        return ()
+    fields = Transition(running, after, catalog, is_running=True).irreversible_fields
+    if not fields:
+        return ()
+    edited = Transition(before, after, catalog, is_running=True)
+    paths = edited.fields.union(update.path for update in edited.updates)
+    return tuple(path for path in fields if path in paths)
+
+
 def _iter_changed_fields(old: BaseModel, new: BaseModel, prefix: str = "") -> Iterator[str]:
     """Yield the paths that differ. Unlike a comparison of dumps, it skips the large pod shapes."""
     new_values = new.__dict__

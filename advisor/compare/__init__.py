@@ -294,6 +294,18 @@ def format_decision_value(decision: Decision, design: Design) -> str:
     return _format_value(decision, design, _label_known_value)
 
 
+def list_irreversible_answers(design: Design) -> dict[Decision, str]:
+    """Return the answers that a running cluster cannot change, or only in one direction."""
+    return {
+        # A tool can leave only one answer, such as stacked etcd with kops.
+        decision: format_decision_value(decision, design)
+        or _label_known_value(decision, design, decision.path)
+        for decision in decisions.list_offered_decisions(design)
+        if is_irreversible(design, decision.path)
+        and (decision.pool or decisions.get_answer(decision, design) is not None)
+    }
+
+
 def _label_value(decision: Decision, design: Design, path: str) -> str:
     if path == CAPACITY_FIELD:
         return decisions.label(path, get_zone_loss_capacity(design))

@@ -129,6 +129,7 @@ class Decision:
         options_from: A catalog list that supplies the options: ``regions``, ``zones``,
             ``instance-types`` or ``kubernetes-versions``.
         one_way: Which changes a running cluster cannot make or undo, and why. Empty if none.
+            ``is_irreversible`` decides whether that holds for a design.
         optional: Whether None (not set) is a valid answer.
         pool: Whether the question is asked once per node group.
         essential: Whether the question is shown by default rather than as an advanced one.

@@ -91,6 +91,11 @@ def is_on_route(decision: Decision, design: Design) -> bool:
     return decision.id in _SCREENS and _FOLLOW_UPS.get(decision.id, always_applies)(design)
 
 
+def is_follow_up(question: str) -> bool:
+    """Return whether the route asks the question of this ID only after some other answer."""
+    return question in _FOLLOW_UPS
+
+
 def get_screen_title(question: str) -> str:
     """Return the title of the route's screen for a question ID, or an empty string."""
     return _SCREENS[question].title if question in _SCREENS else ""

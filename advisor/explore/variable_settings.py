@@ -12,6 +12,7 @@ from pydantic import ValidationError
 
 from advisor import decisions
 from advisor.catalog import Catalog
+from advisor.changes.update_behavior import FOUNDATION_FIELDS
 from advisor.decisions import Decision, Input
 from advisor.decisions.needs.need_tests import EXPOSURE_FIELDS
 from advisor.decisions.options import list_plain_options
@@ -140,7 +141,7 @@ def list_variable_settings(
         among_all = (
             ALL_SETTINGS in free
             and can_vary_decision(decision)
-            and not (decision.one_way or decision.id in _ONLY_BY_NAME)
+            and not (decision.path in FOUNDATION_FIELDS or decision.id in _ONLY_BY_NAME)
         )
         if decision.id in hold or not (
             named or among_all or decision.id in DEFAULT_VARIABLE_SETTINGS

@@ -47,7 +47,6 @@ from advisor.recommend.options.capacity_level import advise_on_capacity_level
 from advisor.recommend.options.objections import (
     find_objection,
     find_unknown_risk,
-    needs_new_cluster,
     object_to_setup,
 )
 from advisor.recommend.options.option_rows import OptionRow
@@ -80,6 +79,7 @@ class Recommender:
         context: The answers of this run. No recommendation for one question undoes another.
         rules: The rules of ``evaluate``, whose fixes a derivation applies.
         assess_setup: Says who sets up each option of a platform question.
+        running: What an existing cluster runs, if the design may have been edited since.
     """
 
     def __init__(
@@ -90,8 +90,9 @@ class Recommender:
         context: AnswerContext | None = None,
         rules: RuleBook | None = None,
         assess_setup: SetupAssessor | None = None,
+        running: Design | None = None,
     ) -> None:
-        self._assess_setup = assess_setup
+        self._assess_setup, self._running = assess_setup, running
         self._evaluate = evaluate
         self._catalog = catalog
         self.derivation_context = DerivationContext(evaluate, catalog, rules)
@@ -248,8 +249,11 @@ class Recommender:
         decision, _, pool = answer
         option = self._find_option(design, answer)
         path = decision.path.replace("[]", f"[{pool}]")
+        running = (self._running or design) if cluster_exists(design) else None
         if answer.is_set_in(design):
-            return OptionRow(option, path, True, baseline, baseline, design, decision=decision)
+            return OptionRow(
+                option, path, True, baseline, baseline, design, decision=decision, running=running
+            )
         try:
             edited = self.edit(design, [answer])
             result, evaluation = edited.design, edited.evaluation
@@ -257,9 +261,8 @@ class Recommender:
             option = replace(option, switches_to="")
             return OptionRow(option, path, False, baseline, None, None, error.message)
         option = replace(option, switches_to=_name_switch(decision, design, result))
-        row = OptionRow(
-            option, path, False, baseline, evaluation, result, decision=decision, edit=edited
-        )
+        row = OptionRow(option, path, False, baseline, evaluation, result, decision=decision)
+        row = replace(row, edit=edited, running=running if cluster_exists(result) else None)
         return price_on_same_nodes(assume_shared_gateway(row, self._evaluate))
 
     def _find_option(self, design: Design, answer: Answer) -> Option:
@@ -418,14 +421,11 @@ class Recommender:
             reason = explain_fixed_instance_types(group, self._catalog)
         reason = reason or "No other option suits this design."
         recommendation = replace(recommendation, reason=reason)
-        if row is None or row.design is None or row.is_current or not is_imported(design):
+        if row is None or row.design is None or row.is_current:
             return recommendation
-        losses = describe_losses(list_losses(design, row.design, self._catalog))
-        return replace(
-            recommendation,
-            caution=f"Caution: {losses}." if losses else "",
-            needs_new_cluster=needs_new_cluster(design, row.design, self._catalog),
-        )
+        losses = list_losses(design, row.design, self._catalog) if is_imported(design) else ()
+        caution = f"Caution: {describe_losses(losses)}." if losses else ""
+        return replace(recommendation, caution=caution, needs_new_cluster=row.replaces_cluster)
 
     def iter_advice(self, design: Design, *, known_only: bool = False) -> Iterator[Advice]:
         """Yield the advice on each architecture question, in wizard order.

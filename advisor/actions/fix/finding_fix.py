@@ -20,7 +20,7 @@ from advisor.changes.guards.network import list_disabled_vpc_dns
 from advisor.changes.transition import Transition
 from advisor.changes.update_behavior import (
     AUTH_MODE_MIGRATION_REASON,
-    IRREVERSIBLE_FIELDS,
+    FOUNDATION_FIELDS,
     FieldUpdate,
     UpdateBehavior,
     restrict_changes_for_running_cluster,
@@ -92,7 +92,7 @@ def select_losses_of_error_fix(losses: Iterable[Loss], transition: Transition) -
     A cluster with an error may never have been created. So a setting that applies only at creation
     is still corrected, unless it is one of the irreversible decisions.
     """
-    is_decision = any(path in IRREVERSIBLE_FIELDS for path in transition.irreversible_fields)
+    is_decision = any(path in FOUNDATION_FIELDS for path in transition.irreversible_fields)
     return [loss for loss in losses if is_decision or loss.kind is not LossKind.NEW_CLUSTER]
 
 

@@ -9,6 +9,7 @@ from advisor.changes.update_behavior.classification import (
     classify_field,
     classify_node_replacement,
     get_update_behavior,
+    is_irreversible,
 )
 from advisor.changes.update_behavior.conditions import is_moved_by_zones
 from advisor.changes.update_behavior.field_update import (
@@ -19,9 +20,8 @@ from advisor.changes.update_behavior.field_update import (
 from advisor.changes.update_behavior.restrictions import (
     AUTH_MODE,
     AUTH_MODE_MIGRATION_REASON,
-    IRREVERSIBLE_FIELDS,
+    FOUNDATION_FIELDS,
     explain_missing_kops_setting,
-    is_irreversible,
     restrict_changes_for_running_cluster,
     skips_auth_mode_migration,
 )
@@ -30,7 +30,7 @@ __all__ = [
     "AUTH_MODE",
     "AUTH_MODE_MIGRATION_REASON",
     "FIXED_AT_CREATION",
-    "IRREVERSIBLE_FIELDS",
+    "FOUNDATION_FIELDS",
     "FieldUpdate",
     "UpdateBehavior",
     "choose_most_disruptive",

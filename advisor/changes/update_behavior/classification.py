@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from typing import Final
 
-from advisor.changes.update_behavior.conditions import CONDITIONS, ChangedField
+from advisor.changes.update_behavior.conditions import CLUSTER_CONDITIONS, CONDITIONS, ChangedField
 from advisor.changes.update_behavior.field_update import (
     FieldUpdate,
     UpdateBehavior,
@@ -70,10 +71,28 @@ def classify_node_replacement(design: Design, group: NodePool) -> UpdateBehavior
     return behavior if behavior.replaces_nodes else UpdateBehavior.ROLLS
 
 
+def is_irreversible(design: Design, path: str) -> bool:
+    """Return whether some change of a field needs a new cluster, once ``design`` is running."""
+    unchanged = ChangedField(design, design, path, None)
+    for row in list_rows(path):
+        decided = [c for c in row.conditions if c.removeprefix("not ") in CLUSTER_CONDITIONS]
+        if not _meets_conditions(row, unchanged, decided):
+            continue
+        if row.how == "new cluster":
+            return True
+        if len(decided) == len(row.conditions):  # this row takes every change
+            return False
+    return False
+
+
 def _matches(row: UpdateRow, change: ChangedField) -> bool:
+    return _meets_conditions(row, change, row.conditions)
+
+
+def _meets_conditions(row: UpdateRow, change: ChangedField, conditions: Iterable[str]) -> bool:
     if row.tools and change.tool not in row.tools:
         return False
-    for condition in row.conditions:
+    for condition in conditions:
         is_expected = not condition.startswith("not ")
         if CONDITIONS[condition.removeprefix("not ")](change) != is_expected:
             return False

@@ -130,9 +130,12 @@ def _list_pod_ranges(design: Design) -> set[tuple[str, str]]:
     return {(subnet.zone, subnet.cidr) for subnet in list_pod_subnets(design)}
 
 
+def _plans_subnets(change: ChangedField) -> bool:
+    """Whether the tool takes the subnets from the design's plan."""
+    return not _has_eksctl_vpc(change) and change.tool != Tool.KUBEADM
+
+
 def _replaces_subnet(change: ChangedField) -> bool:
-    if _has_eksctl_vpc(change) or change.tool == Tool.KUBEADM:
-        return False  # neither creates the subnets from the design's plan
     if change.changes(lambda design: (design.network.vpc_cidr, design.network.vpc_id)):
         return False  # that change is the cause
     old, new = _index_subnets(change.before), _index_subnets(change.after)
@@ -324,8 +327,7 @@ def _find_pod_limit(pool: NodePool, design: Design) -> int | None:
     return choose_max_pods(pool, kinds, design) if kinds else None
 
 
-CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
-    # The cluster before the change
+CLUSTER_CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "eks": lambda change: change.before.control_plane.managed,
     "imported": lambda change: is_imported(change.before),
     "external-etcd": lambda change: change.before.etcd.topology == EtcdTopology.DEDICATED,
@@ -337,11 +339,10 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "api-hosted-zone": lambda change: (
         change.before.control_plane.dns in (ApiDns.PUBLIC, ApiDns.PRIVATE)
     ),
-    "aws-auth-only": lambda change: change.after.identity.eks_auth_mode == EksAuthMode.CONFIG_MAP,
-    "uses-oidc": _uses_oidc,
-    "toggles-authenticator": _toggles_authenticator,
     "eksctl-vpc": _has_eksctl_vpc,
-    "unmanaged-vpc": _has_unmanaged_vpc,
+    "no-nat": lambda change: change.before.network.nat.mode == NatMode.NONE,
+    "plans-subnets": _plans_subnets,
+    "has-pod-subnets": lambda change: bool(list_pod_subnets(change.before)),
     "manual-account-settings": _has_manual_account_settings,
     "has-instances": lambda change: any(
         pool.kind != PoolKind.FARGATE for pool in change.before.nodes.pools
@@ -349,6 +350,11 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     "has-node-groups": lambda change: any(
         pool.kind not in (PoolKind.FARGATE, *NODE_POOL_KINDS) for pool in change.before.nodes.pools
     ),
+}
+"""The conditions that can be decided for a cluster without knowing the change."""
+
+CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
+    **CLUSTER_CONDITIONS,
     # The field's node group
     "fargate": lambda change: _has_kind(change, PoolKind.FARGATE),
     "node-pool": _is_node_pool,
@@ -372,6 +378,10 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
         _AUTH_MODES.index(change.new) < _AUTH_MODES.index(change.old)
     ),
     # What follows from the whole change
+    "aws-auth-only": lambda change: change.after.identity.eks_auth_mode == EksAuthMode.CONFIG_MAP,
+    "uses-oidc": _uses_oidc,
+    "toggles-authenticator": _toggles_authenticator,
+    "unmanaged-vpc": _has_unmanaged_vpc,
     "adds-zone": lambda change: (
         not set(zones_in_use(change.after)) <= set(zones_in_use(change.before))
     ),

@@ -1,4 +1,4 @@
-"""The decisions that are hard to undo, and the fixes that a running cluster cannot take."""
+"""The fields that a running cluster keeps, and the fixes that it cannot take."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ from typing import Any, Final
 
 from advisor.catalog import bundled
 from advisor.catalog.kops_settings import find_missing_kops_setting, get_gossip_migration_release
-from advisor.changes.update_behavior.conditions import TOOLS_THAT_REPLACE_MEMBERS
 from advisor.model import paths
 from advisor.model.design import Design
 from advisor.model.vocabulary import ApiDns, EksAuthMode, PoolKind, Tool
@@ -27,25 +26,13 @@ _CIDR_FIELDS: Final = frozenset(
 """The CIDRs of pods, Services and nodes, which cannot change without losing their addresses."""
 
 
-IRREVERSIBLE_FIELDS: Final = (
+FOUNDATION_FIELDS: Final = (
     *sorted(_CIDR_FIELDS), "placement.region", "control_plane.managed", "etcd.topology",
     "network.vpc_id", "network.ip_family", "kubernetes.version", "placement.zones",
     "control_plane.zones", "etcd.zones", "etcd.volume.encrypted", "network.node_subnets",
     "network.cni", AUTH_MODE, "security.secrets_encryption", "security.kms_key",
 )  # fmt: skip
-"""The fields of the irreversible decisions. Most restrict only one direction or one platform."""
-
-
-def is_irreversible(design: Design, path: str) -> bool:
-    """Return whether the platform of ``design`` restricts later changes of a field."""
-    tool = design.provisioner.tool
-    if path in ("security.secrets_encryption", "security.kms_key"):
-        return design.control_plane.managed
-    if path == "network.node_subnets":
-        return tool == Tool.KOPS
-    if path in ("placement.zones", "control_plane.zones", "etcd.zones", "etcd.volume.encrypted"):
-        return design.control_plane.managed or tool not in TOOLS_THAT_REPLACE_MEMBERS
-    return path in IRREVERSIBLE_FIELDS
+"""What a cluster is built on. No derivation or automatic fix changes it in a running one."""
 
 
 def skips_auth_mode_migration(design: Design, changes: Mapping[str, Any]) -> bool:

@@ -7,10 +7,11 @@ from typing import NamedTuple
 import click
 
 from advisor.actions.recommend import fix_answers
+from advisor.changes.transition import list_irreversible_changes
 from advisor.cli.creating.ask_sibling import print_kept_account
 from advisor.cli.creating.dialogue import print_manual_answers
 from advisor.cli.output import detect_screen, print_status
-from advisor.model.design import Design
+from advisor.model.design import Design, cluster_exists
 from advisor.recommend import Accepted, Difference
 from advisor.recommend.acceptance import MISSED
 from advisor.recommend.concessions import describe_changed_concessions
@@ -36,7 +37,9 @@ def apply_answers(
     """Set the answers, and accept the recommendations for the rest if that was asked for."""
     opened = session.design
     answered = fix_answers(session, pairs, session.catalog)
-    if new_cluster := recommendations.describe_platform_change(opened, session.design):
+    running, edited = session.running_design if cluster_exists(opened) else None, session.design
+    fields = list_irreversible_changes(running, opened, edited, session.catalog)
+    if new_cluster := recommendations.describe_irreversible_changes(running, edited, fields):
         print_status(f"Warning: {lower_first_word(new_cluster)}")
     print_manual_answers(session, opened)
     reasons = recommendations.explain_side_effects(opened, session.design, answered)

@@ -12,6 +12,7 @@ import click
 
 from advisor import decisions
 from advisor.catalog import Catalog
+from advisor.changes.update_behavior import is_irreversible
 from advisor.cli.output import detect_screen
 from advisor.decisions import Decision, Input, Option, Step
 from advisor.decisions.lookup.typed_values import format_answer, is_number, parse_typed_value
@@ -30,7 +31,7 @@ from advisor.report.layout.screen import Style
 from advisor.report.wording.effects import describe_option
 from advisor.report.wording.findings import summarize_finding_counts
 from advisor.report.wording.recommendations import (
-    describe_platform_change,
+    describe_irreversible_changes,
 )
 from advisor.report.wording.scenarios import describe_requirement
 from advisor.report.wording.setup import explain_setup
@@ -171,6 +172,7 @@ class Dialogue:
                     decision,
                     options,
                     decisions.explain(decision.describe_for(design), design, self._catalog),
+                    design,
                 )
             elif self._try_apply_answer(decision, options, pool, line):
                 self._wrong = 0
@@ -228,7 +230,8 @@ class Dialogue:
             for text in _list_error_messages(problem):
                 _print_wrapped(text, "  ")
             return False
-        if new_cluster := describe_platform_change(before, self._session.design):
+        fields = () if row.is_current else row.irreversible_fields
+        if new_cluster := describe_irreversible_changes(row.running, self._session.design, fields):
             _print_wrapped(new_cluster, "  ", style=Style.WARNING)
         fault = describe_allowlist_fault(self._session.design)
         if fault and fault != describe_allowlist_fault(before):
@@ -336,14 +339,16 @@ def _list_error_messages(problem: AdvisorError) -> list[str]:
     return [text for text in (problem.message, problem.hint) if text]
 
 
-def _print_question_help(decision: Decision, options: Sequence[Option], why: str) -> None:
+def _print_question_help(
+    decision: Decision, options: Sequence[Option], why: str, design: Design
+) -> None:
     _print_wrapped(why, "  ")
     for option in options[:_MAX_LISTED_OPTIONS]:
         if option.full_tradeoff:
             _print_wrapped(f"- {option.full_label}: {option.full_tradeoff}", "  ", "  ")
         if option.written:
             _print_wrapped(f"Source: {option.written.source}", "    ")
-    if decision.one_way:
+    if is_irreversible(design, decision.path):
         _print_wrapped(f"Irreversible: {decision.one_way}", "  ")
     if decision.optional:
         _print_wrapped("This setting is optional. Type - to leave it unset.", "  ")

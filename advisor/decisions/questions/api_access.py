@@ -45,6 +45,9 @@ DECISIONS: Final = (
         ),
         input=Input.CHOICE,
         applies=is_self_managed,
+        one_way=(
+            "The address of the API is in its certificate and in the kubeconfig of every node."
+        ),
         source="kops v1.36.2 validation.go; k8s.af Turnitin, SaleMove",
         options=(
             Option(
@@ -91,6 +94,9 @@ DECISIONS: Final = (
         applies=lambda d: (
             is_self_managed(d) and d.control_plane.dns in (ApiDns.PUBLIC, ApiDns.PRIVATE)
         ),
+        one_way=(
+            "The address of the API is in its certificate and in the kubeconfig of every node."
+        ),
         source="kops v1.36.2 validation validateCloudDNSTopology",
     ),
     Decision(
@@ -106,6 +112,9 @@ DECISIONS: Final = (
         ),
         input=Input.CHOICE,
         applies=is_self_managed,
+        one_way=(
+            "The address of the API is in its certificate and in the kubeconfig of every node."
+        ),
         source="k8s.af Turnitin, SaleMove; kops v1.36.2 validation aws.go",
         options=(
             Option(
@@ -143,6 +152,9 @@ DECISIONS: Final = (
         ),
         input=Input.CHOICE,
         applies=is_self_managed,
+        one_way=(
+            "The address of the API is in its certificate and in the kubeconfig of every node."
+        ),
         source="kops v1.36.2 validation aws.go; CP-009, CP-010",
         options=(
             Option(
@@ -177,6 +189,7 @@ DECISIONS: Final = (
         ),
         input=Input.SWITCH,
         applies=is_eks,
+        one_way="With eksctl, a cluster cannot become fully private, or stop being so.",
         source="EKS user guide clusters/cluster-endpoint; checkov CKV_AWS_38/39",
         options=(
             Option(True, "Enabled (with allowlist)"),

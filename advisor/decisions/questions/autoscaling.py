@@ -49,6 +49,7 @@ DECISIONS: Final = (
             "pending pods."
         ),
         input=Input.CHOICE,
+        one_way="eksctl sets up Karpenter only when it creates the cluster.",
         source=(
             "availability model (data/availability.json); EKS best practices autoscaling; 2018 talk"
         ),
@@ -86,6 +87,7 @@ DECISIONS: Final = (
         ),
         input=Input.CHOICE,
         applies=_has_ec2_node_groups,
+        one_way="eksctl creates Karpenter's interruption queue only together with the cluster.",
         source="aws-node-termination-handler README; kops v1.36.2 validation.go:2135",
         options=(
             Option(

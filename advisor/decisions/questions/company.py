@@ -131,6 +131,7 @@ DECISIONS: Final = (
         ),
         input=Input.TEXT,
         optional=True,
+        one_way="A cluster cannot move to another AWS account.",
         source="AWS Account Management reference manage-acct-identifiers",
     ),
 )

@@ -84,6 +84,7 @@ _TYPE_AND_TOOL_DECISIONS: Final = (
             "and neither can create a regional NAT gateway."
         ),
         input=Input.CHOICE,
+        one_way="Another tool creates its own cluster, instead of managing the one that runs.",
         source="2018 talk; export facts A-D",
         options=(
             Option(
@@ -187,6 +188,7 @@ _TYPE_AND_TOOL_DECISIONS: Final = (
         input=Input.TEXT,
         optional=True,
         applies=_has_state_store,
+        one_way="In another state store, kops creates a second set of CAs for the same instances.",
         source="kops docs state",
     ),
 )
@@ -208,6 +210,10 @@ _NODE_DECISIONS: Final = (
         input=Input.CHOICE,
         applies=is_self_managed,
         also=_sync_etcd_with_node_count,
+        one_way=(
+            "With kops and CloudFormation, the count cannot shrink, because the tool deletes "
+            "instances without taking them out of etcd."
+        ),
         source="availability model (data/availability.json); 2018 talk",
         options=(
             Option(1, "1 node"),

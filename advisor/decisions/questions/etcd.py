@@ -94,6 +94,10 @@ _TOPOLOGY_DECISIONS: Final = (
         ),
         input=Input.CHOICE,
         applies=_has_external_etcd,
+        one_way=(
+            "With kops and CloudFormation, the count cannot shrink. CloudFormation also cannot "
+            "add members to external etcd."
+        ),
         source="etcd v3.6 docs faq; 2018 talk",
         options=(
             Option(1, "1 member"),
@@ -240,6 +244,7 @@ _DISK: Final = (
         maximum=65_536,
         unit="GiB",
         applies=is_self_managed,
+        one_way="An EBS volume can grow, but not shrink.",
         source="kops v1.36.2 pkg/model/master_volumes.go",
     ),
     Decision(

@@ -130,6 +130,7 @@ _IDENTITY_DECISIONS: Final = (
         ),
         input=Input.SWITCH,
         applies=lambda d: is_eks(d) and d.identity.eks_auth_mode != EksAuthMode.CONFIG_MAP,
+        one_way="EKS gives the creator access only when it creates the cluster.",
         source="EKS best practices security/iam; CIS Amazon EKS 4.1",
         options=(
             Option(
@@ -188,6 +189,9 @@ _IDENTITY_DECISIONS: Final = (
         ),
         input=Input.SWITCH,
         applies=is_eks,
+        one_way=(
+            "eksctl neither creates nor removes the default associations of an installed add-on."
+        ),
         source="EKS user guide service-accounts",
         options=(
             Option(
@@ -337,8 +341,8 @@ _SECURITY: Final = (
         ),
         input=Input.SWITCH,
         one_way=(
-            "On EKS, the envelope encryption key cannot be removed or replaced (EKS user guide "
-            "create-cluster)."
+            "It cannot be turned off again, because the stored Secrets cannot be read without "
+            "their key. On EKS, the key cannot be replaced (EKS user guide create-cluster)."
         ),
         source="checkov CKV_AWS_58; EKS best practices security/data",
         options=(

@@ -134,8 +134,8 @@ _EGRESS_DECISIONS: Final = (
         ),
         input=Input.CHOICE,
         one_way=(
-            "Changing this replaces every node, and kops cannot change the topology of a running "
-            "cluster."
+            "Changing this replaces every node. It needs a new cluster with kops, and with other "
+            "tools if it replaces subnets or eksctl's NAT gateways."
         ),
         source="SEC-004; AWS price list",
         options=(
@@ -159,6 +159,10 @@ _EGRESS_DECISIONS: Final = (
         ),
         input=Input.CHOICE,
         applies=has_private_nodes,
+        one_way=(
+            "eksctl creates NAT gateways only together with the cluster. A change to or from a "
+            "fully private cluster needs a new one."
+        ),
         source="NET-021; eksctl-io/eksctl#392; kubernetes/kops#1368; k8s.af Datadog",
         options=(
             Option("per-zone", "One NAT gateway per AZ"),
@@ -184,6 +188,7 @@ _EGRESS_DECISIONS: Final = (
         applies=lambda d: (
             uses_kops(d) and has_private_nodes(d) and d.network.nat.mode == NatMode.SINGLE
         ),
+        one_way="With eksctl, a cluster cannot become fully private, or stop being so.",
         source="kops v1.36.2 validation validateSubnet",
     ),
     Decision(
@@ -391,6 +396,10 @@ _ADDRESSES: Final = (
             "balancers. To use existing subnets, list their IDs and CIDRs."
         ),
         input=Input.SUBNETS,
+        one_way=(
+            "A subnet that is in use cannot be deleted or get another CIDR, and an EKS control "
+            "plane stays in its AZs."
+        ),
         source="EKS user guide networking/network-reqs; NET-044",
     ),
     Decision(
@@ -486,6 +495,10 @@ _ADDRESSES: Final = (
         optional=True,
         applies=lambda d: is_eks(d) and d.network.cni == Cni.AMAZON_VPC and uses_ipv4(d),
         also=_follow_pod_subnet_range,
+        one_way=(
+            "A pod subnet that is in use cannot be deleted or get another CIDR. eksctl cannot add "
+            "one to a VPC that it created."
+        ),
         source="EKS best practices networking/custom-networking",
     ),
     Decision(

@@ -118,6 +118,10 @@ DECISIONS: Final = (
         ),
         input=Input.MANY,
         options_from="zones",
+        one_way=(
+            "A node group can use a new AZ only if that has a subnet, which eksctl cannot add to "
+            "a VPC that it created."
+        ),
         source="AZ-003",
     ),
     Decision(

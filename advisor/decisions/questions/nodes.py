@@ -92,6 +92,7 @@ DECISIONS: Final = (
         ),
         input=Input.CHOICE,
         also=_round_spot_for_managed_group,
+        one_way="eksctl sets up Karpenter only when it creates the cluster.",
         source="EKS user guide nodes; EKS best practices autoscaling",
         options=(
             Option(

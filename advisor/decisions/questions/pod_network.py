@@ -250,6 +250,7 @@ _POD_ADDRESSES: Final = (
         ),
         input=Input.SWITCH,
         applies=lambda d: is_eks_with_vpc_cni(d) and _has_configurable_vpc_cni_ips(d),
+        one_way="A change that deletes or moves a subnet in use needs a new cluster.",
         source="EKS best practices networking/vpc-cni",
         options=(
             Option(

@@ -149,6 +149,7 @@ _GOALS: Final = (
         ),
         input=Input.TEXT,
         also=lambda design, name, _: build_rename_patch(design, name),
+        one_way="A cluster cannot be renamed.",
         source="k8s-advisor recommendation",
     ),
     Decision(

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 from typing import Final
 
-from advisor.changes.update_behavior import IRREVERSIBLE_FIELDS
+from advisor.changes.update_behavior import FOUNDATION_FIELDS
 from advisor.decisions.decision import Value
 from advisor.decisions.needs.declarations import list_implied_settings
 from advisor.model import paths
@@ -47,7 +47,7 @@ HELD_GOALS: Final = ("goals.survive_zone_loss", CAPACITY_FIELD)
 """Earlier rules gave a part-time cluster and one of only jobs other defaults."""
 HELD_BEYOND_NODES: Final = (*HELD_TRAFFIC_PATH, *HELD_GOALS, HELD_MINIMUMS, HELD_ADDON_REQUESTS)
 FIXED_BY_DEPLOYMENT: Final = (
-    *IRREVERSIBLE_FIELDS,
+    *FOUNDATION_FIELDS,
     "network.subnets",
     "network.subnet_layout",
     "network.additional_vpc_cidrs",

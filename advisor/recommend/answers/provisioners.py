@@ -13,9 +13,7 @@ from advisor.decisions.offers import (
     is_option_possible,
     sketch_switched_design,
 )
-from advisor.model import paths
-from advisor.model.design import Design, cluster_exists
-from advisor.model.imported.assumed_fields import is_assumed
+from advisor.model.design import Design
 from advisor.model.vocabulary import Tool
 from advisor.recommend.answers.given import MANAGED, TOOL
 
@@ -69,15 +67,6 @@ def choose_provisioner(
         else:
             remaining, deciding = narrowed, path
     return ProvisionerChoice(remaining[0], excluded)
-
-
-def replaces_platform(before: Design, after: Design) -> bool:
-    """Return whether a cluster exists, and ``after`` has a control plane that it cannot get."""
-    if not (cluster_exists(before) and cluster_exists(after)):
-        return False
-    fields = [MANAGED] if before.control_plane.managed else [MANAGED, TOOL, ETCD_TOPOLOGY]
-    known = (path for path in fields if not is_assumed(before.origin.assumed, path))
-    return any(paths.get(before, path) != paths.get(after, path) for path in known)
 
 
 def loses_answer(values: Mapping[str, Value], before: Design, after: Design) -> bool:

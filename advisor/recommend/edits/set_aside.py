@@ -14,6 +14,7 @@ from contextlib import suppress
 from typing import Final
 
 from advisor.catalog import Catalog
+from advisor.decisions.conditions import SELF_MANAGED_ONLY_TOOLS
 from advisor.decisions.decision import Value
 from advisor.decisions.questions.zone_count import pin_node_groups
 from advisor.errors import AdvisorError
@@ -30,7 +31,7 @@ from advisor.model.design import Design, SetAside, cluster_exists
 from advisor.model.queries.node_zones import count_node_zones
 from advisor.model.vocabulary import EtcdTopology, Tool
 from advisor.recommend.answers.applying import Answer
-from advisor.recommend.answers.given import Given, read_given
+from advisor.recommend.answers.given import TOOL, Given, read_given
 from advisor.recommend.answers.patches import build_patch
 from advisor.recommend.layouts import get_chosen_spot_share
 
@@ -93,6 +94,8 @@ def restore_answers(design: Design, answer: Answer, derive: Callable[[Given], De
         return design  # a running cluster cannot go back to another tool
     if answer.value == Tool.CAPA and entry.values.get("etcd.topology") == EtcdTopology.DEDICATED:
         return design  # Cluster API accepts external etcd, but does not create it
+    if _continues_on_eks(design, answer, entry):
+        return design
     displaced_fields = list(filter(is_field, entry.values))
     other_given_fields = list_given_fields(design) - {path, *entry.implied, *displaced_fields}
     design = _remove_entry(design, path)
@@ -108,6 +111,15 @@ def restore_answers(design: Design, answer: Answer, derive: Callable[[Given], De
         if paths.get(restored, field) != paths.get(design, field):
             return design  # restoring would change another of the user's answers
     return restored
+
+
+def _continues_on_eks(design: Design, answer: Answer, entry: SetAside) -> bool:
+    """Return whether a tool is one more for EKS, and not the way back to a self-managed design."""
+    if answer.decision.path != TOOL or answer.value in SELF_MANAGED_ONLY_TOOLS:
+        return False
+    is_earlier_tool = entry.values.get(TOOL) == answer.value
+    had_external_etcd = entry.values.get("etcd.topology") == EtcdTopology.DEDICATED
+    return design.control_plane.managed and not (is_earlier_tool or had_external_etcd)
 
 
 def _read_saved_value(entry: SetAside, field: str, design: Design) -> Value:

@@ -9,7 +9,7 @@ from advisor.catalog import Catalog
 from advisor.changes import Loss, LossKind, list_losses
 from advisor.decisions import Decision
 from advisor.decisions.offers import name_tool
-from advisor.model.design import Design, is_imported
+from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.queries.team_addons import list_team_addons
 from advisor.recommend.answers.applying import Answer, AnswerContext
@@ -81,12 +81,6 @@ def object_to_setup(row: OptionRow) -> Objection | None:
     if row.withholds_saving:
         return Objection("{name} is a manual step, whose cost is unknown.")
     return None
-
-
-def needs_new_cluster(before: Design, after: Design, catalog: Catalog) -> bool:
-    """Return whether ``before`` is an existing cluster that cannot be changed into ``after``."""
-    losses = list_losses(before, after, catalog) if is_imported(before) else ()
-    return any(loss.kind is LossKind.NEW_CLUSTER for loss in losses)
 
 
 def _object_to_removal(capabilities: tuple[str, ...]) -> Objection:

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from advisor import decisions
 from advisor.catalog import Catalog
-from advisor.changes.update_behavior import is_irreversible
-from advisor.compare import format_decision_value
+from advisor.changes.update_behavior import FOUNDATION_FIELDS, is_irreversible
+from advisor.compare import format_decision_value, list_irreversible_answers
 from advisor.decisions import Decision, Input, Step
 from advisor.formats.coverage import State, merge_shared_steps
 from advisor.formats.writing import coverage_of, targets
@@ -80,7 +80,7 @@ def _needs_alternatives(decision: Decision) -> bool:
     """Return whether to evaluate a decision's alternatives: it is major and has few options."""
     return (
         decision.step is not Step.WHAT_FOR
-        and (decision.essential or bool(decision.one_way))
+        and (decision.essential or decision.path in FOUNDATION_FIELDS)
         and not (decision.pool or decision.options_from)
         and decision.input in (Input.CHOICE, Input.SWITCH)
     )
@@ -88,11 +88,8 @@ def _needs_alternatives(decision: Decision) -> bool:
 
 def build_irreversible_decisions(design: Design) -> Iterator[Block]:
     """Yield the decisions that cannot be changed later, with the reason for each."""
-    rows = [
-        (each.title, format_decision_value(each, design), each.one_way)
-        for each in decisions.list_applicable_decisions(design)
-        if is_irreversible(design, each.path)
-    ]
+    answers = list_irreversible_answers(design)
+    rows = [(decision.title, answer, decision.one_way) for decision, answer in answers.items()]
     yield Paragraph(
         "On a running cluster, these decisions are fixed or can change in one direction only."
     )

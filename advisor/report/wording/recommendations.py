@@ -6,13 +6,14 @@ import shlex
 from collections.abc import Collection, Iterable, Sequence
 from decimal import Decimal
 
-from advisor.changes.update_behavior import IRREVERSIBLE_FIELDS
+from advisor.catalog import bundled
+from advisor.changes.transition import Transition
+from advisor.changes.update_behavior import UpdateBehavior
 from advisor.decisions.conditions import STACK_GAPS
 from advisor.decisions.offers import name_tool
 from advisor.decisions.patches.autoscaler_switch import can_export_karpenter
 from advisor.decisions.wording.field_titles import generalize_path, name_field
 from advisor.evaluate import Evaluation
-from advisor.model import paths
 from advisor.model.derived_fields import (
     NODE_GROUPS,
     has_addon_allowance,
@@ -30,10 +31,9 @@ from advisor.recommend import Departure, OptionRow
 from advisor.recommend.answers.estimates import CPU_REQUESTS, MEMORY_REQUESTS
 from advisor.recommend.answers.given import AUTOSCALER, MANAGED, TOOL
 from advisor.recommend.answers.given_counts import UndersizedGroup
-from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS, replaces_platform
+from advisor.recommend.answers.provisioners import CONTROL_PLANE_FIELDS
 from advisor.recommend.difference import NODE_COUNT
 from advisor.recommend.ranking.platform_names import get_platform_name
-from advisor.recommend.stages.subnets import LAYOUT, POD_VPC_CIDR
 from advisor.text import format_whole_dollars, join_sentences, join_words
 
 
@@ -76,17 +76,15 @@ def describe_changes_for_running_cluster(
     """Name the changes that a deployed cluster could not take in place; empty if there are none."""
     if is_imported(before):
         return ""
-    titles = [
-        name_field(path)
-        for path in (
-            *IRREVERSIBLE_FIELDS,
-            LAYOUT,
-            POD_VPC_CIDR,
-            "provisioner.tool",
-            "autoscaling.engine",
-        )
-        if path not in answered and paths.get(before, path) != paths.get(after, path)
+    transition = Transition(before, after, bundled(), is_running=True)
+    fields = [
+        update.path
+        for update in transition.updates
+        if update.behavior is UpdateBehavior.NEW_CLUSTER
+        or update.replaces_workers
+        or update.path == "autoscaling.engine"
     ]
+    titles = list(dict.fromkeys(name_field(path) for path in fields if path not in answered))
     types = {pool.name: pool.instance_types[0] for pool in before.nodes.pools}
     if "nodes.pools[].instance_types" not in answered and any(
         types.get(pool.name, pool.instance_types[0]) != pool.instance_types[0]
@@ -107,12 +105,17 @@ def describe_changes_for_running_cluster(
     )
 
 
-def describe_platform_change(before: Design, after: Design) -> str:
-    """Say that an edit moves an existing cluster to another platform; empty if it does not."""
-    if not replaces_platform(before, after):
+def describe_irreversible_changes(
+    running: Design | None, after: Design, fields: Collection[str]
+) -> str:
+    """Say why ``after`` needs a new cluster, from the irreversible ``fields``; empty if none."""
+    if running is None or not fields:
         return ""
-    old, new = _name_control_plane(before), _name_control_plane(after)
-    return f"This needs a new cluster. One that runs {old} cannot change to {new}."
+    old, new = _name_control_plane(running), _name_control_plane(after)
+    if old != new and not set(fields).isdisjoint(CONTROL_PLANE_FIELDS):
+        return f"This needs a new cluster. One that runs {old} cannot change to {new}."
+    titles = ", ".join(dict.fromkeys(map(name_field, fields)))
+    return f"This needs a new cluster. A running one cannot take the change of: {titles}."
 
 
 def _name_control_plane(design: Design) -> str:

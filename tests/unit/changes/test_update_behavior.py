@@ -7,12 +7,12 @@ import pytest
 from advisor import decisions, presets
 from advisor.catalog.kops_settings import load_kops_settings
 from advisor.changes.update_behavior import (
-    IRREVERSIBLE_FIELDS,
     UpdateBehavior,
     classify_field,
     get_update_behavior,
     is_irreversible,
 )
+from advisor.changes.update_behavior.table import list_rows
 from advisor.model import paths
 from tests.support.tables import named_cases
 
@@ -66,15 +66,27 @@ def test_kops_can_grow_the_control_plane_into_more_zones():
     assert get_update_behavior(three, one, "control_plane.zones") is NEW_CLUSTER
 
 
-def test_every_irreversible_decision_has_a_classification():
-    marked = {decision.path for decision in decisions.registry() if decision.one_way}
-    assert marked == set(IRREVERSIBLE_FIELDS) - {"network.non_masquerade_cidr"}
+def test_a_question_explains_its_irreversibility_if_the_table_has_such_a_row():
+    for decision in decisions.registry():
+        has_row = any(row.how == "new cluster" for row in list_rows(decision.path))
+        assert bool(decision.one_way) == has_row, decision.id
 
 
-def test_restriction_of_one_platform_is_not_shown_for_another():
-    path = "security.secrets_encryption"
-    assert is_irreversible(load_design("eksctl"), path)
-    assert not is_irreversible(load_design("kops"), path)
+@pytest.mark.parametrize(
+    ("path", "tools"),
+    [
+        ("security.kms_key", ["eksctl"]),
+        ("autoscaling.engine", ["eksctl"]),
+        ("control_plane.count", ["kops"]),
+        ("control_plane.api_scheme", ["kops"]),
+        ("network.cni", ["kops", "eksctl"]),
+        ("control_plane.endpoint.public", []),
+        ("load_balancing.ingress", []),
+    ],
+)
+def test_restriction_of_one_platform_is_not_shown_for_another(path, tools):
+    marked = [tool for tool in ("kops", "eksctl") if is_irreversible(load_design(tool), path)]
+    assert marked == tools
 
 
 def test_kops_settings_name_design_fields():

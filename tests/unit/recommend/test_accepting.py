@@ -3,7 +3,7 @@
 import pytest
 
 from advisor import presets
-from advisor.changes.update_behavior import IRREVERSIBLE_FIELDS
+from advisor.changes.update_behavior import FOUNDATION_FIELDS
 from advisor.model import paths
 from advisor.model.queries.ingress_traffic import has_only_layer_4_traffic
 from advisor.model.queries.node_zones import count_zones
@@ -84,7 +84,7 @@ def accept_and_check(design):
 
     left = [departure.decision for departure in session.list_departures()]
     if design.origin.exists:  # a running cluster keeps its irreversible answers
-        left = [decision for decision in left if decision.path not in IRREVERSIBLE_FIELDS]
+        left = [decision for decision in left if decision.path not in FOUNDATION_FIELDS]
     assert {decision.id for decision in left} <= HELD_QUESTIONS
     added = list_problems(after) - list_problems(before)
     assert added - list_unavoidable_problems(before, after) == set()

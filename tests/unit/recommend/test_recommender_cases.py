@@ -14,6 +14,7 @@ from advisor.recommend.answers.applying import AnswerContext, get_question
 from advisor.recommend.answers.estimates import CPU_REQUESTS
 from advisor.recommend.derivation_result import Derivation
 from advisor.recommend.edits import edit as edit_module
+from advisor.recommend.options.option_rows import OptionRow
 from advisor.recommend.ranking.ordering import Criterion, Objection
 from advisor.recommend.recommender import Recommender, list_architecture_questions
 from advisor.recommend.stages import Choice
@@ -434,7 +435,7 @@ def test_an_import_is_told_what_it_loses(
     monkeypatch.setattr(
         recommender, "list_losses", lambda *_: (Loss(LossKind.DATA, "", "it loses data"),)
     )
-    monkeypatch.setattr(recommender, "needs_new_cluster", lambda *_: True)
+    monkeypatch.setattr(OptionRow, "replaces_cluster", property(lambda row: bool(row.running)))
     found = (
         start(None, evaluate).advise(eks(SMALL, changes), get_question("flow-logs")).recommendation
     )

@@ -14,7 +14,7 @@ from advisor.decisions.offers import name_tool
 from advisor.errors import AdvisorError
 from advisor.model.queries.provisioners import is_self_managed_stack
 from advisor.model.vocabulary import Tool
-from advisor.report.wording.recommendations import describe_platform_change
+from advisor.report.wording.recommendations import describe_irreversible_changes
 from advisor.text import join_sentences
 from advisor.tui.questions.answers import describe_rejection
 from advisor.tui.screens.dialogs import Ask, DialogChoice
@@ -33,7 +33,8 @@ async def confirm_tool_switch(app: App[Any], row: OptionRow, title: str) -> bool
     assert row.design is not None, "an answer that is not possible switches nothing"
     own, other = (name_tool(each.provisioner.tool) for each in (row.baseline.design, row.design))
     text = f"{own} does not support this answer ({title}: {row.option.label}). {other} does."
-    text = join_sentences(describe_platform_change(row.baseline.design, row.design), text)
+    new_cluster = describe_irreversible_changes(row.running, row.design, row.irreversible_fields)
+    text = join_sentences(new_cluster, text)
     if is_self_managed_stack(row.design):
         text += f" {describe_stack(row.design)}"
     choices = [

@@ -12,6 +12,7 @@ from textual.content import Content
 
 from advisor.actions.export import tool_choice
 from advisor.actions.export.tool_choice import TOOL_QUESTION, ToolOption
+from advisor.compare import list_irreversible_answers
 from advisor.decisions.offers import is_option_possible
 from advisor.errors import AdvisorError
 from advisor.formats.writing import targets
@@ -97,7 +98,7 @@ class ExportDetails(RowPage):
             yield from rows.iter_note_rows(ready.export)
 
     def _iter_irreversible_rows(self) -> Iterator[PageRow]:
-        for decision, answer in rows.list_irreversible_answers(self._work.design).items():
+        for decision, answer in list_irreversible_answers(self._work.design).items():
             yield PageRow(
                 f"irreversible-{decision.id}",
                 Content(decision.title),

@@ -8,9 +8,6 @@ from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
-from advisor.changes.update_behavior import is_irreversible
-from advisor.compare import format_decision_value
-from advisor.decisions import Decision, get_answer, list_applicable_decisions
 from advisor.decisions.wording.field_titles import name_setting
 from advisor.formats.coverage import Coverage
 from advisor.formats.exporting.folder import list_approximations, list_manual_steps
@@ -35,7 +32,6 @@ if TYPE_CHECKING:
     from advisor.actions.export.addon_checklist import AddonPrice, OptionalAddon
     from advisor.actions.export.tool_choice import ToolOption, ToolRecommendation
     from advisor.formats.writing import Export, ExportFile
-    from advisor.model.design import Design
     from advisor.recommend import OptionRow
 
 _GAP: Final = PageRow("", Content())
@@ -175,15 +171,6 @@ def _build_note_row(entry: Coverage) -> PageRow:
         title=title,
         about=Content(f"{title}: {entry.note.removesuffix('.')}."),
     )
-
-
-def list_irreversible_answers(design: Design) -> dict[Decision, str]:
-    """Return the answers that are hard or impossible to change on a running cluster."""
-    return {
-        decision: format_decision_value(decision, design)
-        for decision in list_applicable_decisions(design)
-        if is_irreversible(design, decision.path) and get_answer(decision, design) is not None
-    }
 
 
 def preview_file(file: ExportFile) -> Source:

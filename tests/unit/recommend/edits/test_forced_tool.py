@@ -6,7 +6,7 @@ from advisor import presets
 from advisor.model.derived_fields import has_given_tool, update_origin
 from advisor.recommend.answers.estimates import list_estimates, mark_default_estimates
 from advisor.report.wording.effects import describe_option
-from advisor.report.wording.recommendations import describe_platform_change
+from advisor.report.wording.recommendations import describe_irreversible_changes
 from tests.unit.recommend.sessions import answer, get_context, open_proposal, preview, reopen
 
 pytestmark = pytest.mark.slow
@@ -63,7 +63,7 @@ def test_another_platform_needs_a_new_cluster_only_if_one_exists(option, platfor
     assert not preview(running, "control-plane-count", 5).replaces_cluster
     row = preview(running, *option)
     assert describe_option(row).startswith("needs a new cluster · ")
-    assert describe_platform_change(running.design, row.design) == (
+    assert describe_irreversible_changes(row.running, row.design, row.irreversible_fields) == (
         "This needs a new cluster. One that runs kops with stacked etcd cannot change to "
         f"{platform}."
     )

@@ -12,7 +12,6 @@ from advisor.recommend.options.capacity_level import advise_on_capacity_level
 from advisor.recommend.options.objections import (
     find_objection,
     find_unknown_risk,
-    needs_new_cluster,
 )
 from advisor.recommend.options.selection import describe_remaining_problem, select_option
 from advisor.recommend.options.stars import recommend_choice
@@ -214,8 +213,6 @@ def test_objection_to_a_loss(losses, kind, is_final):
         None if is_final is None else (f"{{name}} would {{cost}}, but it loses {kind}.", is_final)
     )
     assert object_to("mesh", eks(), eks()) == expected
-    assert needs_new_cluster(eks(IMPORTED), eks(), CATALOG) is (kind is LossKind.NEW_CLUSTER)
-    assert not needs_new_cluster(eks(), eks(), CATALOG)
 
 
 @named_cases(
