@@ -13,6 +13,7 @@ from advisor.errors import (
     AdvisorError,
 )
 from advisor.inputs import InputKind, InputOptions, LoadedDesign, ResolvedInput, resolve
+from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design, cluster_exists
 from advisor.session import apply_changes
 from advisor.store.designs import DesignStore, SavedDesignFile
@@ -51,6 +52,11 @@ def copy_design(
     if not keep_description:
         changes |= {"title": "", "story": "", "sources": []}
     return apply_changes(design, changes)
+
+
+def release_renamed_copy(original: Design, copy: Design) -> Design:
+    """Return ``copy`` as a planned cluster if it has a new name, which no running one has."""
+    return copy if copy.name == original.name else update_origin(copy, exists=False)
 
 
 def move_to_region(design: Design, region: str, catalog: Catalog) -> Design:

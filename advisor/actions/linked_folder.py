@@ -13,7 +13,7 @@ from advisor.model.documents.document import read_design
 from advisor.model.documents.folder_design import is_same_cluster, list_different_fields
 from advisor.store.designs import DesignStore, SavedDesignFile
 from advisor.store.files import format_path
-from advisor.store.records import EXPORT_RECORD, read_record, write_record
+from advisor.store.records import CREATED_RECORD, EXPORT_RECORD, read_record, write_record
 
 _OUTDATED: Final = "outdated version"
 """In an export record, the digest of a saved file that lacks changes which were exported."""
@@ -66,6 +66,23 @@ def _has_changed_since(last_export: str, current: Design) -> bool:
     with suppress(AdvisorError):
         return bool(list_different_fields(read_design(last_export, DESIGN_FILE), current))
     return True
+
+
+def is_known_as_created(folder: LinkedFolder, store: DesignStore) -> bool:
+    """Return whether the user has said that the cluster of ``folder`` exists."""
+    return read_record(store, CREATED_RECORD, folder.file.path) == _identify_cluster(folder.design)
+
+
+def remember_creation(folder: LinkedFolder, store: DesignStore, *, is_created: bool) -> None:
+    """Store a yes. A no only withdraws that, because the cluster can be created at any time."""
+    record = _identify_cluster(folder.design) if is_created else {}
+    write_record(store, CREATED_RECORD, folder.file.path, record)
+
+
+def _identify_cluster(design: Design) -> dict[str, str]:
+    """The answer does not hold for another cluster that is later exported to the same folder."""
+    tool = design.provisioner.tool.value
+    return {"name": design.name, "region": design.placement.region, "tool": tool}
 
 
 def mark_outdated(saved: SavedDesignFile, store: DesignStore) -> None:

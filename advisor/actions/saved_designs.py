@@ -4,7 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from advisor.actions.designs import copy_design, find_unused_name, validate_new_name
+from advisor.actions.designs import (
+    copy_design,
+    find_unused_name,
+    release_renamed_copy,
+    validate_new_name,
+)
 from advisor.model.documents.comments import write_keeping_comments
 from advisor.store.designs import DesignStore, NameTaken, SavedDesignFile, parse_saved_design
 from advisor.store.files import append_name_suffix, is_path, validate_design_name
@@ -21,7 +26,8 @@ class SavedDesigns:
         self._store = store
         self._deleted: list[str] = []
         self.originals: dict[str, str] = {}
-        """The design that each copy was made from."""
+        """The design that each copy was made from, if that has a name or a file."""
+        self.copies: set[str] = set()
 
     def suggest_name(self, name: str, suffix: str) -> str:
         """Return a name with ``suffix`` that no design has, not even a deleted one."""
@@ -39,13 +45,16 @@ class SavedDesigns:
         saved, data = self._store.read(name)
         design = parse_saved_design(saved, data)
         self.require_free_name(new_name)
-        design = copy_design(design, new_name, keep_description=True, rename_imported=False)
-        text = write_keeping_comments(design, data.decode(errors="replace"))
+        copy = copy_design(design, new_name, keep_description=True, rename_imported=False)
+        text = write_keeping_comments(
+            release_renamed_copy(design, copy), data.decode(errors="replace")
+        )
         self.register_copy(name, self._store.save(new_name, text, copy_of=saved.path))
 
     def register_copy(self, name: str | None, copy: SavedDesignFile) -> None:
         """Remember where a saved copy came from, and what its original has written back."""
         self._follow_displaced(copy)
+        self.copies.add(copy.name)
         if name is not None:
             self.originals[copy.name] = name
             original = Path(name) if is_path(name) else self._store.folder / f"{name}.yaml"

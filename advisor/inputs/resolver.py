@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -11,14 +12,14 @@ from typing import TYPE_CHECKING, Final
 from advisor import presets
 from advisor.debug import log_debug
 from advisor.errors import AdvisorError, NotFoundError, did_you_mean
-from advisor.formats.input_files import InputFile, Role
+from advisor.formats.input_files import DESIGN_FILE, InputFile, Role
 from advisor.inputs.access import DiskAccess, size_limit
 from advisor.inputs.clusters import select_clusters, split_clusters
 from advisor.inputs.options import InputOptions
 from advisor.inputs.resolved import STDIN, InputKind, LoadedDesign, ResolvedInput
 from advisor.model.text import MAX_PLAN_BYTES, convert_to_utf8, detect_bom_encoding, printable
 from advisor.store.designs import DesignStore, SavedDesignFile
-from advisor.store.files import compute_digest, is_spelled_as_path
+from advisor.store.files import compute_digest, format_path, is_spelled_as_path, iter_nearby_files
 from advisor.store.folder_transaction import check_write_is_finished
 
 if TYPE_CHECKING:
@@ -164,7 +165,7 @@ def classify_reference(
     kinds = "file, saved design or preset" if options.allow_paths else "saved design or preset"
     raise NotFoundError(
         f'Cannot find a {kinds} named "{printable(reference)}".',
-        hint=_suggest_similar_names(reference, store),
+        hint=_suggest_folders(reference, options) or _suggest_similar_names(reference, store),
     )
 
 
@@ -333,6 +334,23 @@ def _read_path(
     from advisor.inputs.manifest_files import read_manifests_beside  # only Terraform needs it
 
     return replace(resolved, manifests=read_manifests_beside(resolved.path, access))
+
+
+def _suggest_folders(name: str, options: InputOptions) -> str:
+    """Name the exported folders nearby whose cluster is called ``name``; empty if none is."""
+    from advisor.model.documents.document import read_design  # not needed for a cached result
+
+    if not options.allow_paths:
+        return ""
+    access, folders = DiskAccess(options.root, options.extract), []
+    top = access.locate(".")
+    for file in sorted(iter_nearby_files(top, DESIGN_FILE)):
+        with suppress(AdvisorError):  # opening that folder reports it
+            if read_design(access.read_bytes(file), DESIGN_FILE).name == name:
+                folders.append(shlex.quote(f"{format_path(file.parent.relative_to(top))}/"))
+    if not folders:
+        return ""
+    return f"For the exported cluster of that name, use its folder: {' or '.join(folders)}"
 
 
 def _suggest_similar_names(reference: str, store: DesignStore | None) -> str:

@@ -14,12 +14,14 @@ import re
 import stat
 from collections.abc import Iterator
 from contextlib import contextmanager
+from itertools import chain, islice
 from pathlib import Path
 from typing import Final
 
 from advisor.errors import AdvisorError, DocumentError, NotFoundError, StorageError
 from advisor.model.text import MAX_BYTES, MAX_PLAN_BYTES, printable, raise_file_too_large
 
+_NEAREST_FOLDERS: Final = 200
 _REASONS: Final = {
     errno.ENOSPC: ("the disk is full", "Free some space and try again."),
     errno.EDQUOT: ("your disk quota is exceeded", "Free some space and try again."),
@@ -400,3 +402,11 @@ def _is_file(reference: str) -> bool:
         return Path(reference).is_file()
     except (OSError, ValueError):  # too long, or contains a NUL byte
         return False
+
+
+def iter_nearby_files(folder: Path, name: str) -> Iterator[Path]:
+    """Yield the files called ``name`` in ``folder`` and in its nearest folders, two levels deep."""
+    folders = chain([folder], folder.glob("[!.]*/"), folder.glob("[!.]*/[!.]*/"))
+    for each in islice(folders, _NEAREST_FOLDERS):
+        if os.path.isfile(each / name):  # noqa: PTH113 - it does not raise for a closed folder
+            yield each / name

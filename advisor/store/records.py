@@ -16,6 +16,8 @@ WRITE_BACK_RECORD: Final = "write-back"
 """The kind of record in which earlier releases kept what they wrote to an imported file."""
 EXPORT_RECORD: Final = "export"
 """The kind of record that has the design of each folder as a saved design last met it."""
+CREATED_RECORD: Final = "created"
+"""The kind of record that names the cluster which the user has created from a folder."""
 _FOLDER: Final = "written"
 
 

@@ -7,21 +7,18 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from itertools import chain, islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from advisor.errors import AdvisorError, NotFoundError
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.store.designs import DesignStore, ReadOnlyStore
-from advisor.store.files import SETTINGS_FILE, read_file
+from advisor.store.files import SETTINGS_FILE, iter_nearby_files, read_file
 from advisor.store.recovery import NullRecoveryStore, RecoveryStore
 from advisor.tui import is_served_to_browser
 
 if TYPE_CHECKING:
     from advisor.tui import WizardContext
-
-_NEAREST_FOLDERS: Final = 200
 
 
 class EarlyStart(NamedTuple):
@@ -73,8 +70,7 @@ def is_near_exported_folder() -> bool:
     with suppress(OSError, RuntimeError):
         if is_served_to_browser() or Path.home().is_relative_to(Path.cwd()):
             return False  # the search leaves these out
-        folders = chain([Path()], Path().glob("[!.]*/"), Path().glob("[!.]*/[!.]*/"))
-        return any((each / DESIGN_FILE).is_file() for each in islice(folders, _NEAREST_FOLDERS))
+        return any(iter_nearby_files(Path(), DESIGN_FILE))
     return False
 
 

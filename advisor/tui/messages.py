@@ -13,8 +13,10 @@ from advisor.tui.questions.question import WizardQuestion
 
 if TYPE_CHECKING:
     from advisor.actions.problems import Problem
+    from advisor.recommend.answers.applying import Answer
     from advisor.tui.questions.answer_rows import AnswerRow
     from advisor.tui.questions.field_lookup import QuestionLocation
+    from advisor.tui.start_items import StartItem
 
 
 @dataclass(eq=False, repr=False)
@@ -143,9 +145,10 @@ class JumpWanted(Message):
 
 @dataclass(eq=False, repr=False)
 class DesignWanted(Message):
-    """A request to open another design. An empty ``reference`` means the current one."""
+    """A request to open ``item``, or else the current design with any ``answer``."""
 
-    reference: str
+    item: StartItem | None
+    answer: Answer | None
 
 
 @dataclass(eq=False, repr=False)

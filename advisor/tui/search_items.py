@@ -115,7 +115,7 @@ def _index_question(
         item = SearchItem("Questions that do not apply", draw, path=decision.path, detail=detail)
     else:
         pool = find_node_group(decision, design, selected_pool)
-        asked = build_question(decision, design, catalog, pool, None)
+        asked = build_question(decision, design, catalog, pool)
         asked = fill_in_empty_answer(asked, design, catalog)
         title = f"{asked.title} ({pool})" if pool and design.nodes.pools[1:] else asked.title
         draw = partial(_draw_row, title, f"{asked.answer} · {step}")

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from advisor.compare import DecisionDifferenceRow
     from advisor.inputs import LoadedDesign
     from advisor.model.design import Design
+    from advisor.tui import WizardContext
 
 _MAX_CLUSTERS = 5
 _MINUTE = 60
@@ -80,6 +81,16 @@ HEADINGS = {
 }
 
 
+_KINDS_OF_DESIGNS = (
+    StartItemKind.RECOVERY, StartItemKind.CLUSTER, StartItemKind.SAVED, StartItemKind.PRESET,
+)  # fmt: skip
+_PLACES = {
+    StartItemKind.RECOVERY: "unsaved work",
+    StartItemKind.SAVED: "saved",
+    StartItemKind.PRESET: "preset",
+}
+
+
 @dataclass(frozen=True, slots=True)
 class StartItem:
     """One item in the start list."""
@@ -114,6 +125,43 @@ class StartItem:
         if isinstance(self.source, AdvisorError):
             return True
         return self.recovery is None and self.entry is not None and bool(self.entry.problem)
+
+    @property
+    def has_design(self) -> bool:
+        """Whether the item is a design that can be opened and compared, and not an action."""
+        return self.origin in _KINDS_OF_DESIGNS and not self.is_broken
+
+    @property
+    def reference(self) -> str:
+        """The name or path that loads the item on the command line; empty if it has none."""
+        if self.folder is not None:
+            return f"{self.folder}/"
+        if self.source is not None and not isinstance(self.source, AdvisorError):
+            return self.source.saved.name if self.source.saved else self.source.name
+        return "" if self.recovery else self.name
+
+    @property
+    def place(self) -> str:
+        """What tells the item from another one of the same name."""
+        if self.folder is not None:
+            return _describe_folder(self.folder)
+        return _PLACES.get(self.origin) or printable(self.key, 200) or "this folder"
+
+    def load(self, opening: WizardContext) -> LoadedDesign:
+        """Load the item's design as it is stored now. Raises ``AdvisorError``."""
+        from advisor.inputs import InputKind, LoadedDesign  # needs the engine
+
+        if isinstance(self.source, AdvisorError):
+            raise self.source
+        if self.folder is not None:  # its design may have changed since the search
+            return opening.load(self.reference)
+        if self.source is not None:
+            return self.source
+        if self.recovery is not None:
+            return LoadedDesign(InputKind.FILE, self.recovery.design(), None)
+        if self.origin is StartItemKind.PRESET:  # even if a saved design has the same name
+            return LoadedDesign(InputKind.PRESET, presets.load(self.name), None)
+        return opening.load_listed(self.name)
 
     def changes(self) -> Sequence[DecisionDifferenceRow]:
         """Return how unsaved work differs from its original. Raises ``AdvisorError``."""
@@ -207,7 +255,7 @@ def list_start_items(
         *(item for item in built_in if item not in old),
         *fold(Fold.OLD_PRESETS, "older preset", old),
         StartItem(StartItemKind.FILE, "Open a file", "design, Terraform, eksctl, kops"),
-        StartItem(StartItemKind.COMPARE, "Compare designs", "presets and saved designs"),
+        StartItem(StartItemKind.COMPARE, "Compare designs", "any of those above"),
         *fold(Fold.DELETED, "deleted design", deleted),
         *fold(Fold.SAMPLES, "test or example cluster", samples),
     ]
@@ -219,10 +267,27 @@ def choose_start_item(items: Sequence[StartItem], reference: str) -> StartItem |
         if item.origin is StartItemKind.SAVED and item.name == reference:
             return item
     for item in items:
-        is_its_file = item.folder is not None and item.folder / DESIGN_FILE == Path(reference)
-        if is_its_file or reference in item.copies:
+        if is_stored_as(item, reference) or reference in item.copies:
             return item
     return None
+
+
+def is_stored_as(item: StartItem, reference: str) -> bool:
+    """Return whether ``item`` is the saved design or the design file of that name or path."""
+    if item.origin is StartItemKind.SAVED:
+        return item.name == reference
+    file = item.folder / DESIGN_FILE if item.folder is not None else Path(item.reference)
+    is_file = item.origin is StartItemKind.CLUSTER and bool(item.reference and reference)
+    return is_file and file.resolve() == Path(reference).resolve()
+
+
+def build_file_item(source: LoadedDesign) -> StartItem:
+    """Return the item of a file that the search of the working directory does not list."""
+    path = source.saved.path if source.saved else Path(source.name)
+    if path.name == DESIGN_FILE:
+        return _build_folder_item(source, path.parent, ())
+    name, place = printable(source.design.name, 200), format_path(path)
+    return StartItem(StartItemKind.CLUSTER, name, place, source=source, key=place)
 
 
 def _describe_copies(copies: Sequence[StartItem], clusters: Sequence[StartItem]) -> str:
@@ -279,18 +344,25 @@ def _build_cluster_item(cluster: LocalCluster, saved: Sequence[DesignListEntry])
 def _build_folder_item(
     source: LoadedDesign, folder: Path, saved: Sequence[DesignListEntry]
 ) -> StartItem:
-    from advisor.model.documents.folder_design import is_same_cluster  # needs the engine
+    from advisor.actions.loading.folder_design import read_folder_of  # both need the engine
+    from advisor.model.documents.folder_design import is_same_cluster
 
+    export = read_folder_of(folder / DESIGN_FILE)
+    is_outdated = export is not None and export.list_pending_fields(export.current)
     copies = (e.name for e in saved if e.design and is_same_cluster(e.design, source.design))
     return StartItem(
         StartItemKind.CLUSTER,
         printable(source.design.name, 200),
-        "this folder" if folder == Path() else f"{format_path(folder)}/",
+        _describe_folder(folder) + (", files out of date" if is_outdated else ""),
         source=source,
         key=f"{folder}/",
         folder=folder,
         copies=tuple(copies),
     )
+
+
+def _describe_folder(folder: Path) -> str:
+    return "this folder" if folder == Path() else f"{format_path(folder)}/"
 
 
 def _is_behind_folder(entry: DesignListEntry, store: DesignStore) -> bool:

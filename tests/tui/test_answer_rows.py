@@ -190,13 +190,13 @@ def test_every_question_is_asked_as_a_question_that_fits_the_pane():
     ],
 )
 def test_the_title_of_an_irreversible_question(width, expected):
-    question = build_question(decisions.find_decision_by_id("cni"), KOPS, bundled(), None, None)
+    question = build_question(decisions.find_decision_by_id("cni"), KOPS, bundled(), None)
     assert render_question_title(question, "4/17", width).plain == expected
 
 
 def test_the_border_says_where_an_answer_comes_from(judge):
     session, nat = Session(KOPS, judge), decisions.find_decision_by_id("nat")
-    question = build_question(nat, KOPS, bundled(), None, None)
+    question = build_question(nat, KOPS, bundled(), None)
     assert render_question_title(question, "", 70).plain == question.prompt
     keys = [Content("y Take"), Content("z Fail")]
     assert render_lower_border(question, keys, 70).plain == "y Take  z Fail"
@@ -208,7 +208,7 @@ def test_the_border_says_where_an_answer_comes_from(judge):
 
 def test_the_border_says_that_a_typed_answer_is_only_assumed(judge):
     design = paths.replace(KOPS, {"origin": {"tool": "kops", "assumed": {"workload.pods": 100}}})
-    question = build_question(decisions.find_decision_by_id("pods"), design, bundled(), None, None)
+    question = build_question(decisions.find_decision_by_id("pods"), design, bundled(), None)
     status = render_lower_border(add_answer_status(question, Session(design, judge)), [], 70)
     assert status.plain == "assumed until you answer"
 

@@ -167,7 +167,7 @@ async def test_a_broken_file_stops_a_new_design(start, tmp_path):
 def test_each_answer_says_where_it_comes_from(catalog, tmp_path, question, changes, file, status):
     design = paths.replace(DESIGN, changes)
     defaults = CompanyDefaults({"account.id": PROD}, {"account.id": (tmp_path / file,)})
-    shown = build_question(get_question(question), design, catalog, None, None)
+    shown = build_question(get_question(question), design, catalog, None)
     shown = replace(shown, status=AnswerStatus.DEFAULT)
     assert add_company_status(shown, design, defaults).status is status
 
@@ -184,7 +184,7 @@ def test_each_answer_says_where_it_comes_from(catalog, tmp_path, question, chang
 def test_the_table_scrolls_with_the_cursor(catalog, count, cursor, options, place):
     roles = parse_roles("; ".join(f"edit {SSO}{n} shop,billing,search" for n in range(count)))
     design = paths.replace(DESIGN, {ROLES.path: roles})
-    question, state = build_question(ROLES, design, catalog, None, None), DecisionState(cursor)
+    question, state = build_question(ROLES, design, catalog, None), DecisionState(cursor)
     lines = RolesLayout(question, state, 76, 7).draw(state)
     texts = [line.text.plain for line in lines]
     assert [line.option for line in lines[1:4]] == options

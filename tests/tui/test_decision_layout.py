@@ -58,7 +58,7 @@ def ask(catalog, open_session):
         offered = {each.id: each for each in decisions.list_wizard_decisions(session.design)}
         decision = offered[decision_id]
         pool = "workers" if decision.pool else None
-        question = build_question(decision, session.design, catalog, pool, None)
+        question = build_question(decision, session.design, catalog, pool)
         question = shorten_option_list(question, session)
         *_, previews = iter_previews(session, question, 0)
         return question, previews
@@ -199,7 +199,7 @@ def test_the_lead_has_the_caution_and_the_help_compares_with_other_answers(ask):
 def test_external_etcd_says_what_its_stack_lacks(catalog, open_session):
     kops = open_session("ha-kops")
     session = Session(kops.design, kops.evaluate, chooses_tool_last=True)
-    question = build_question(get_question("etcd-topology"), session.design, catalog, None, None)
+    question = build_question(get_question("etcd-topology"), session.design, catalog, None)
     *_, previews = iter_previews(session, question, 0)
     lines = lay_out((question, previews), USUAL, cursor=1)
     row = " ".join(line.text.plain.strip() for line in lines if line.option == 1)

@@ -37,7 +37,7 @@ DESIGNS = {name: presets.load(name) for name in presets.names()}
 def asked(decision_id: str, preset: str = "ha-kops", pool: str | None = None) -> WizardQuestion:
     decision = decisions.find_decision_by_id(decision_id)
     assert decision is not None
-    return build_question(decision, DESIGNS[preset], CATALOG, pool, None)
+    return build_question(decision, DESIGNS[preset], CATALOG, pool)
 
 
 def every_question(preset: str) -> list[WizardQuestion]:
@@ -209,6 +209,6 @@ def test_eni_mode_is_offered_only_with_kops_or_to_a_design_that_has_it(
     catalog, tool, cni, is_offered
 ):
     design = paths.replace(DESIGNS["ha-kops"], {"provisioner.tool": tool, "network.cni": cni})
-    question = build_question(get_question("cni"), design, catalog, None, None)
+    question = build_question(get_question("cni"), design, catalog, None)
     assert ("cilium-eni" in [choice.value for choice in question.choices]) == is_offered
     assert "byo" in [choice.value for choice in question.choices]

@@ -72,7 +72,7 @@ def test_nat_advice_for_one_az_promises_nothing_about_an_az_outage(private, smal
 @pytest.mark.long
 def test_an_option_that_adds_a_node_shows_the_whole_change(small, catalog):
     answer(small, "cpu-requests", 3)
-    question = build_question(get_question("ingress"), small.design, catalog, None, None)
+    question = build_question(get_question("ingress"), small.design, catalog, None)
     *_, previews = iter_previews(small, question, 0)
     pane = "\n".join(line.text.plain for line in lay_out((question, previews), USUAL, 0))
     (row,) = (row for row in previews.rows.values() if row.option.label == "Istio gateway")

@@ -35,7 +35,7 @@ def route(request, catalog):
     for question, value in ANSWERS[request.param].items():
         answer(session, question, value)
     offered = [each for each in decisions.list_wizard_decisions(session.design) if not each.pool]
-    questions = [build_question(each, session.design, catalog, None, None) for each in offered]
+    questions = [build_question(each, session.design, catalog, None) for each in offered]
     written = [each for each in questions if any(choice.written for choice in each.choices)]
     assert len(written) > 12
     return [(each, list(iter_previews(session, each, 0))[-1]) for each in written]

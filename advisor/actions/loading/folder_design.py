@@ -13,9 +13,10 @@ from advisor.actions.export_history.target_design import (
     convert_to_target,
 )
 from advisor.errors import AdvisorError
-from advisor.formats.input_files import InputFile, Role
+from advisor.formats.input_files import DESIGN_FILE, InputFile, Role
 from advisor.inputs import InputKind, ResolvedInput
-from advisor.inputs.exported_folder import ExportedFolder
+from advisor.inputs.access import DiskAccess
+from advisor.inputs.exported_folder import ExportedFolder, read_exported_folder
 from advisor.model.derived_fields import RECORD_FIELDS, update_origin
 from advisor.model.design import Design
 from advisor.model.documents.document import read_design, write_design
@@ -59,6 +60,10 @@ class FolderDesign:
         answers = {name: getattr(self.current.origin, name) for name in RECORD_FIELDS}
         return convert_to_folder_design(update_origin(design, **answers))
 
+    def list_pending_fields(self, design: Design) -> list[str]:
+        """Return the fields in which ``design`` differs from what the files were generated from."""
+        return list_different_fields(self.record.restore_design(design), design)
+
     @property
     def export_command(self) -> str:
         """The command that brings the files up to date."""
@@ -84,7 +89,7 @@ class FolderDesign:
             yield f"{self.error.message.rstrip('.')}. Using the design as it was last exported."
         elif self.folder.is_merged:
             yield f"The export in this folder has merge conflicts. Run: {self.export_command}"
-        elif fields := list_different_fields(self.exported, self.current):
+        elif fields := self.list_pending_fields(self.current):
             yield (
                 f"{name} has changed since the export, in {_join_first(fields)}. To update the "
                 f"files, run: {self.export_command}"
@@ -128,6 +133,16 @@ def read_folder_design(folder: ExportedFolder | None) -> FolderDesign | None:
     except AdvisorError as error:
         return replace(recorded, error=error)
     return replace(recorded, current=current)
+
+
+def read_folder_of(design_file: Path) -> FolderDesign | None:
+    """Return the export whose design is in ``design_file``; None for any other file."""
+    if design_file.name != DESIGN_FILE:
+        return None
+    try:
+        return read_folder_design(read_exported_folder(design_file.parent, DiskAccess()))
+    except AdvisorError:
+        return None  # the next export reports it
 
 
 def format_export_command(target: str, folder: Path) -> str:

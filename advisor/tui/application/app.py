@@ -22,11 +22,10 @@ from textual.content import Content
 from textual.timer import Timer
 from textual.widget import Widget
 
-from advisor import presets
 from advisor.errors import AdvisorError, ExitCode
 from advisor.tui import WizardContext, WizardResult
 from advisor.tui.application.hangup import watch_for_hangup
-from advisor.tui.application.launch_tasks import search_clusters
+from advisor.tui.application.launch_tasks import search_clusters, wait_for_clusters
 from advisor.tui.application.starting_app import StartingApp
 from advisor.tui.early_start import EarlyStart
 from advisor.tui.small_terminal import (
@@ -44,11 +43,13 @@ if TYPE_CHECKING:
     from textual.screen import Screen
 
     from advisor.actions.linked_folder import LinkedFolder
+    from advisor.actions.local_clusters import LocalCluster
     from advisor.inputs import LoadedDesign
     from advisor.tui.editing.open_design import OpenDesign
     from advisor.tui.messages import DesignWanted, JumpWanted
     from advisor.tui.screens.start.new_design import NewDesign
     from advisor.tui.screens.start.screen import StartChosen
+    from advisor.tui.start_items import StartItem
 
 _AUTOSAVE_SECONDS: Final = 0.5
 """Autosave delay. Including write time, a killed process loses less than a second of work."""
@@ -264,6 +265,7 @@ class AdvisorApp(StartingApp):
         from advisor.tui.screens.design import DesignScreen
 
         self.work = work
+        work.storage.may_overwrite = work.origin in self._designs.copies
         work.ask_whether_created = partial(self._ask_whether_created, work)
         work.announce_defaults()
         self._rollouts.append((work.design.name, work.original.rollouts))
@@ -284,7 +286,7 @@ class AdvisorApp(StartingApp):
         if work.storage.export_folder and work.design.origin.exists:
             from advisor.tui.screens.files.folder_questions import ask_about_draft
 
-            if await ask_about_draft(self, work):
+            if await ask_about_draft(work):
                 await self.run_action("screen.view('export')")
         elif work.is_saved and (folder := work.storage.find_folder()) and folder.is_newer:
             from advisor.tui.screens.files.folder_questions import offer_newer_folder
@@ -324,7 +326,11 @@ class AdvisorApp(StartingApp):
         from advisor.tui.screens.files import design_files
 
         if self.work is not None:
-            await design_files.save(self, self.work)
+            choice = await design_files.ask_before_overwriting(self, self.work)
+            if choice == design_files.SAVE_COPY.id:
+                await self._duplicate()
+            elif choice == design_files.SAVE.id:
+                await design_files.save(self, self.work)
 
     @in_background(exclusive=True, group="dialog")
     async def action_save_as(self) -> None:
@@ -337,6 +343,9 @@ class AdvisorApp(StartingApp):
     @in_background(exclusive=True, group="dialog")
     async def action_duplicate(self) -> None:
         """Save a copy of the design, and continue in it."""
+        await self._duplicate()
+
+    async def _duplicate(self) -> None:
         from advisor.tui.screens.files.saved_designs import duplicate_open
 
         # The copy is opened again, so that no undo gives it the cluster name of the original.
@@ -392,14 +401,36 @@ class AdvisorApp(StartingApp):
     async def on_design_wanted(self, event: DesignWanted) -> None:
         """Open the design that was selected on the comparison screen."""
         await self.pop_screen()
-        if event.reference:
-            await self._switch_to(event.reference)
+        if event.item is not None:
+            await self._switch_to(event.item)
+        elif event.answer is not None and self.work is not None:
+            decision, value, _ = event.answer
+            try:
+                await self.work.answer(decision, value)
+            except AdvisorError as problem:
+                self.notify(problem.message, severity="warning", markup=False)
+            else:
+                self.notify("This is the variant, not saved yet. To go back, press u.")
 
-    async def _switch_to(self, name: str) -> None:
+    async def _switch_to(self, item: StartItem | str) -> None:
+        """Close the design, and open a listed one or the saved design of that name."""
+        from advisor.tui.start_items import StartItem, StartItemKind
+
         if await self._close():
-            await self._open(name, lambda: self._open_source(self.opening.load_listed(name)))
+            if isinstance(item, str):
+                item = StartItem(StartItemKind.SAVED, item, "")
+            await self._open_item(item)
             if len(self.screen_stack) == 1:  # it could not be opened
                 self._show_start()
+
+    async def _open_item(self, item: StartItem) -> None:
+        from advisor.tui.editing.open_design import OpenDesign
+
+        if recovery := item.recovery:
+            title = "the unsaved work"
+            await self._open(title, lambda: OpenDesign.from_recovery(self, self.opening, recovery))
+        else:
+            await self._open(item.name, lambda: self._open_source(item.load(self.opening)))
 
     @in_background(exclusive=True, group="dialog")
     async def action_open_file(self) -> None:
@@ -413,8 +444,6 @@ class AdvisorApp(StartingApp):
     @in_background(exclusive=True, group="dialog")
     async def on_start_chosen(self, event: StartChosen) -> None:
         """Open what was chosen on the start screen."""
-        from advisor.inputs import InputKind, LoadedDesign
-        from advisor.tui.editing.open_design import OpenDesign
         from advisor.tui.start_items import StartItemKind
 
         item = event.item
@@ -424,28 +453,10 @@ class AdvisorApp(StartingApp):
             self.action_open_file()
         elif item.origin is StartItemKind.COMPARE:
             self.action_compare()
-        elif item.source is not None:
-            source = item.source
-
-            def open_cluster() -> OpenDesign:
-                if isinstance(source, AdvisorError):
-                    raise source
-                if item.folder is not None:  # its design may have changed since the search
-                    return self._open_source(self.opening.load(f"{item.folder}/"))
-                return self._open_source(source)
-
-            await self._open(item.name, open_cluster)
-        elif item.recovery is not None:
-            recovery = item.recovery
-            title = "the unsaved work"
-            await self._open(title, lambda: OpenDesign.from_recovery(self, self.opening, recovery))
-        elif item.origin is StartItemKind.PRESET:  # even if a saved design has the same name
-            preset = LoadedDesign(InputKind.PRESET, presets.load(item.name), None)
-            await self._open(item.name, lambda: self._open_source(preset))
         else:
-            await self._open(
-                item.name, lambda: self._open_source(self.opening.load_listed(item.name))
-            )
+            await self._open_item(item)
+            if event.is_duplicated:
+                await self._duplicate()
 
     def _open_source(self, source: LoadedDesign) -> OpenDesign:
         from advisor.model.design_gaps import list_input_gaps
@@ -481,19 +492,30 @@ class AdvisorApp(StartingApp):
             await show_error_dialog(self, f"Cannot open {name}", problem)
 
     @in_background(exclusive=True, group="dialog")
-    async def action_compare(self, saved_name: str = "") -> None:
-        """Choose designs, and show them beside the open design or the one named ``saved_name``."""
+    async def action_compare(self, first: StartItem | None = None) -> None:
+        """Choose designs, and show them beside the open design or beside ``first``."""
         from advisor.tui.screens.compare.design_picker import choose_designs
         from advisor.tui.screens.compare.screen import CompareScreen
 
+        clusters = await self._find_clusters()
         self.clear_notifications()  # the one for a save would cover the list
         screen = await choose_designs(
-            self, self.opening, self.work, saved_name, self._designs.originals
+            self, self.opening, self.work, first, clusters, self._designs.originals
         )
         if screen is not None:
             if isinstance(self.screen, CompareScreen):
                 await self.pop_screen()
             await self.push_screen(self._prepare_screen(screen))
+
+    async def _find_clusters(self) -> Sequence[LocalCluster]:
+        """Return the start screen's clusters. An open design may have written more folders."""
+        from advisor.tui.screens.start.screen import StartScreen
+
+        start = next((each for each in self.screen_stack if isinstance(each, StartScreen)), None)
+        if self.work is None and start is not None and start.clusters:
+            return start.clusters
+        async with self.hold_input():
+            return await wait_for_clusters(self.opening)
 
     # --- prices ---------------------------------------------------------------------------------
 

@@ -75,3 +75,12 @@ def search_clusters(app: App[Any], opening: WizardContext) -> None:
 
     # The user did not ask for this search, so a failure of it must not end the wizard.
     app.run_worker(run, group="clusters", thread=True, exclusive=True, exit_on_error=False)
+
+
+async def wait_for_clusters(opening: WizardContext) -> Sequence[LocalCluster]:
+    """Search the working directory in a thread, and return what it has now."""
+    from advisor.tui.threads.background import run_in_thread  # needs the engine
+
+    if (find := opening.find_clusters) is None:
+        return ()
+    return await run_in_thread(lambda: find(lambda _step: None))

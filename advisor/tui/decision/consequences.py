@@ -24,6 +24,8 @@ from advisor.tui.rendering.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS,
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow
+    from advisor.tui.decision.state import Previews
+    from advisor.tui.questions.question import WizardQuestion
 
 NEW_CLUSTER: Final = "▲ Needs a new cluster"
 NO_EXTERNAL_ETCD: Final = "▲ Gives up external etcd"
@@ -54,13 +56,13 @@ def list_consequences(
     phrases += [
         *(Content.styled(f"▲ {loss}", WARNING) for loss in losses),
         *map(_render_scenario_change, compress(worse, is_grave)),
-        *(_render_finding(each) for each in row.caused_problems if each.severity is Severity.ERROR),
+        *(render_finding(each) for each in row.caused_problems if each.severity is Severity.ERROR),
     ]
     if row.needs:
         phrases.append(Content.styled(f"▲ Needs {row.needs}", WARNING))
     if leads_to_stack(row):
         phrases.append(Content.styled(_STACK_WARNING, WARNING))
-    phrases += [_render_finding(each) for each in row.caused_problems if each not in advice]
+    phrases += [render_finding(each) for each in row.caused_problems if each not in advice]
     if price_note:
         phrases.append(Content(price_note))
     phrases += [
@@ -70,7 +72,7 @@ def list_consequences(
             if with_unpriced
         ),
         *map(_render_scenario_change, worse),
-        *map(_render_finding, advice),
+        *map(render_finding, advice),
         *(_render_scenario_change(change) for change in changes if not change.worse),
         *(Content.styled(f"✓ Fixes: {finding.title}", SUCCESS) for finding in row.solved_problems),
     ]
@@ -82,7 +84,15 @@ def list_other_changes(row: OptionRow) -> list[Content]:
     named = {finding.rule for finding in row.caused_problems}
     problems = [finding for finding in row.difference.new_problems if finding.rule not in named]
     settings = (f"  {change.describe('→')}" for change in row.dependent_changes)
-    return [*map(_render_finding, problems), *(Content.styled(text, MUTED) for text in settings)]
+    return [*map(render_finding, problems), *(Content.styled(text, MUTED) for text in settings)]
+
+
+def list_standing_findings(question: WizardQuestion, previews: Previews) -> list[Finding]:
+    """Return the errors and warnings of the current answer: those that another option resolves."""
+    solved = (each for row in previews.rows.values() for each in row.solved_problems)
+    findings = {each.rule: each for each in (*question.findings, *solved)}
+    grave = (each for each in findings.values() if each.severity is not Severity.ADVICE)
+    return sorted(grave, key=lambda finding: finding.severity is not Severity.ERROR)
 
 
 def has_grave_consequence(row: OptionRow) -> bool:
@@ -139,7 +149,8 @@ def summarize_option(row: OptionRow) -> str:
     return " · ".join([*cost, *(phrase.plain for phrase in list_consequences(row)[:1])])
 
 
-def _render_finding(finding: Finding) -> Content:
+def render_finding(finding: Finding) -> Content:
+    """Render the title of a finding after the symbol of its severity."""
     symbol, style = SEVERITY_SYMBOLS[finding.severity]
     return Content.styled(f"{symbol} {finding.title}", style)
 

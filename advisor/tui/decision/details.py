@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
@@ -10,9 +11,10 @@ from advisor.report.wording.setup import explain_setup
 from advisor.tui.decision.consequences import (
     list_consequences,
     list_failure_causes,
+    render_finding,
 )
 from advisor.tui.questions.question import QuestionChoice
-from advisor.tui.rendering.theme import FRAME
+from advisor.tui.rendering.theme import FRAME, WARNING
 from advisor.tui.rendering.wrapping import (
     count_fitting_texts,
     fit_phrases,
@@ -23,23 +25,36 @@ from advisor.tui.rendering.wrapping import (
 
 if TYPE_CHECKING:
     from advisor.recommend import OptionRow
+    from advisor.rules import Finding
 
 _HEIGHT_WITH_RULE: Final = 3
 _MAX_DETAIL_WORDS: Final = 24
 
 
 def render_option_details(
-    choice: QuestionChoice, row: OptionRow | None, visible: str, size: tuple[int, int]
+    choice: QuestionChoice,
+    row: OptionRow | None,
+    visible: str,
+    size: tuple[int, int],
+    findings: Sequence[Finding] = (),
 ) -> list[Content]:
-    """Render the trade-off and the consequences that the ``visible`` text lacks."""
+    """Render the trade-off and the consequences that the ``visible`` text lacks.
+
+    ``findings`` are those of the current answer, which has no consequences.
+    """
     width, height = size
-    phrases = [*list_consequences(row, scenarios=()), *list_failure_causes(row)] if row else []
+    phrases = [*map(render_finding, findings)]
+    phrases += [*list_consequences(row, scenarios=()), *list_failure_causes(row)] if row else []
     phrases = [phrase for phrase in phrases if phrase.plain.removeprefix("▲ ") not in visible]
     if row and row.setup and (step := explain_setup(row)):
         phrases.insert(0 if row.setup.kind.is_left_out else len(phrases), Content(step))
     if choice.written:
         sentences = choice.written.sentences.items()
         unseen = [Content(sentence) for phrase, sentence in sentences if phrase not in visible]
+        if findings or (row and row.caused_problems):  # the row only counts them
+            return _render_whole_phrases(
+                choice.label, [*phrases[: len(findings) or 1], *unseen], size
+            )
         if choice.chosen:  # the question opens here, with only what its row has no room for
             without_rule = width, min(height, _HEIGHT_WITH_RULE - 1)
             return _render_whole_phrases(choice.label, unseen, without_rule)
@@ -57,6 +72,24 @@ def render_option_details(
     lines = wrap_text(tradeoff, width, room - bool(phrases)) if tradeoff else []
     lines += fit_phrases(phrases, width, room - len(lines))
     return [_render_rule(choice.label, width), *lines]
+
+
+def render_displaced_answers(row: OptionRow | None, width: int, height: int) -> list[Content]:
+    """Render the earlier answers that an option changes, each with its new value."""
+    if row is None or row.is_current:
+        return []
+    from advisor.tui.questions import changed_answers  # not for the first paint
+
+    settings = changed_answers.list_displaced_answers(row)
+    # "Cilium" alone would not tell that it replaces "Cilium (ENI mode)".
+    texts = [
+        each.describe("→") if each.after in each.before else f"{each.title} → {each.after}"
+        for each in settings
+    ]
+    if not texts:
+        return []
+    texts = [f"Also changes {texts[0]}", *texts[1:]]
+    return fit_phrases([Content.styled(text, WARNING) for text in texts], width, height)
 
 
 def _shorten_detail(detail: str) -> Content:

@@ -7,7 +7,12 @@ from typing import Final
 from textual.content import Content
 
 from advisor.text import format_count
-from advisor.tui.decision.details import render_option_details, render_typed_details
+from advisor.tui.decision.consequences import list_standing_findings, render_finding
+from advisor.tui.decision.details import (
+    render_displaced_answers,
+    render_option_details,
+    render_typed_details,
+)
 from advisor.tui.decision.lead import render_lead
 from advisor.tui.decision.state import DecisionState
 from advisor.tui.decision.table import MAX_ROW_HEIGHT, OptionTable, TableLine
@@ -35,6 +40,8 @@ class DecisionLayout:
         self._question, self._previews, self._width = question, state.previews, width
         problem = Content.styled(f"✖ {state.problem}", ERROR)
         self._lead = wrap_text(problem, width, 3, indent=2) if state.problem else []
+        if question.findings and question.kind not in (QuestionKind.ONE, QuestionKind.LIST):
+            self._lead += wrap_text(render_finding(question.findings[0]), width, 2, indent=2)
         room = height - len(self._lead) - (_MIN_TABLE_HEIGHT if question.choices else 0)
         is_low = height <= _LOW_PANE_HEIGHT
         self._lead += render_lead(question, state.previews, width, max(1, room), compact=is_low)
@@ -80,7 +87,7 @@ class DecisionLayout:
     def _has_details(self) -> bool:
         has_text = any(choice.tradeoff for choice in self._question.choices)
         rows = self._previews.rows.values()
-        return has_text or any(row.caused_problems for row in rows)
+        return has_text or any(row.caused_problems or row.solved_problems for row in rows)
 
     def _take(self, lines: int) -> int:
         taken = max(0, min(lines, self._spare))
@@ -93,20 +100,16 @@ class DecisionLayout:
         rows = []
         if self._table is not None:
             rows = self._table.draw(state, self._table_height)
-        if not self._detail_height:
-            details = []
-        elif is_entry:
-            details = render_typed_details(state.typed, self._width, self._detail_height)
-        else:
-            own = [line.text for line in rows if line.option == state.cursor]
-            details = render_option_details(
-                self._question.choices[state.cursor],
-                self._previews.rows.get(state.cursor),
-                " ".join(text.plain.strip() for text in own),
-                (self._width, self._detail_height),
-            )
+        row = state.typed if is_entry else self._previews.rows.get(state.cursor)
+        lead, height = self._lead, self._detail_height
+        displaced = render_displaced_answers(row, self._width, max(height, len(lead)))
+        # In a low pane, the recommendation yields its lines, so that neither stays unseen.
+        finding_lines = 1 if row and row.caused_problems else 0
+        if len(displaced) + finding_lines > height and 0 < len(displaced) <= len(lead):
+            lead, displaced = [*displaced, *[Content()] * (len(lead) - len(displaced))], []
+        details = [*self._render_details(state, rows, height - len(displaced)), *displaced]
         return [
-            *map(TableLine, self._lead),
+            *map(TableLine, lead),
             *[_BLANK] * self._gap,
             *rows,
             *self._unavailable,
@@ -114,6 +117,23 @@ class DecisionLayout:
             *map(TableLine, details),
             *[_BLANK] * (self._detail_height - len(details)),
         ]
+
+    def _render_details(
+        self, state: DecisionState, rows: list[TableLine], height: int
+    ) -> list[Content]:
+        if not height:
+            return []
+        if self._question.kind is QuestionKind.ENTRY:
+            return render_typed_details(state.typed, self._width, height)
+        choice = self._question.choices[state.cursor]
+        is_answer = choice.chosen and self._question.kind is not QuestionKind.MANY
+        return render_option_details(
+            choice,
+            self._previews.rows.get(state.cursor),
+            " ".join(line.text.plain.strip() for line in rows if line.option == state.cursor),
+            (self._width, height),
+            list_standing_findings(self._question, self._previews) if is_answer else (),
+        )
 
 
 def _render_unavailable(question: WizardQuestion, width: int) -> list[TableLine]:

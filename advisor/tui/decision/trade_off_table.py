@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Final
 
 from textual.content import Content
 
-from advisor.rules import Severity
 from advisor.scenarios import Outcome
 from advisor.tui.decision.consequences import (
     NEW_CLUSTER,
@@ -18,7 +17,7 @@ from advisor.tui.decision.consequences import (
 )
 from advisor.tui.decision.table import ASSUMED, GAP, MAX_ROW_HEIGHT, Column, OptionTable
 from advisor.tui.questions.question import QuestionChoice
-from advisor.tui.rendering.theme import ERROR, MUTED, SEVERITY_SYMBOLS, WARNING
+from advisor.tui.rendering.theme import ERROR, MUTED, WARNING, render_finding_counts
 from advisor.tui.rendering.wrapping import cut_text
 
 if TYPE_CHECKING:
@@ -88,10 +87,15 @@ class TradeOffTable(OptionTable):
             return [Content.styled(NEW_CLUSTER, WARNING)]
         if row is not None and gives_up_external_etcd(row):
             return [Content.styled(NO_EXTERNAL_ETCD, WARNING)]
-        if row is not None and (severity := _rate_drawback(row)):
-            symbol, style = SEVERITY_SYMBOLS[severity]
-            return [Content.styled(f"{symbol} {choice.written.drawback}", style)]
-        return [Content(choice.written.drawback)]
+        drawback = choice.written.drawback
+        if findings := self._list_standing_findings(choice) or (row and row.caused_problems):
+            # The drawback need not be what the findings are about, so they are counted after it.
+            return [Content.assemble(drawback, " ", render_finding_counts(findings))]
+        if row is not None and _misses_goal(row):
+            return [Content.styled(drawback, ERROR) + Content.styled(" ✖", ERROR)]
+        if row is not None and (row.removes or leads_to_stack(row)):
+            return [Content.styled(f"▲ {drawback}", WARNING)]
+        return [Content(drawback)]
 
     def _abbreviate(self, position: int) -> Content:
         """The summary of an option names its merit, which must not stand under "Drawback"."""
@@ -105,14 +109,10 @@ class TradeOffTable(OptionTable):
         return MAX_ROW_HEIGHT if self._fits_only_below(position) else 1
 
 
-def _rate_drawback(row: OptionRow) -> Severity | None:
-    """Return how much an option harms this design, or None if it is only a trade-off."""
+def _misses_goal(row: OptionRow) -> bool:
+    """Return whether an option causes an outage in a scenario that the design must survive."""
     required = {result.scenario.id for result in row.baseline.scenarios.required}
-    outages = {
-        c.scenario.id for c in row.scenario_changes if c.after.outcome is Outcome.DOWN and c.worse
-    }
-    if required & outages:
-        return Severity.ERROR
-    if row.caused_problems:
-        return row.caused_problems[0].severity
-    return Severity.WARNING if row.removes or leads_to_stack(row) else None
+    return any(
+        change.worse and change.after.outcome is Outcome.DOWN and change.scenario.id in required
+        for change in row.scenario_changes
+    )

@@ -11,14 +11,18 @@ from advisor import presets
 from advisor.actions.linked_folder import (
     LinkedFolder,
     find_linked_folder,
+    is_known_as_created,
     mark_outdated,
     read_linked_folder,
+    remember_creation,
 )
 from advisor.decisions.patches.suggested_buckets import build_rename_patch
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.input_files import DESIGN_FILE
+from advisor.model.derived_fields import update_origin
 from advisor.model.design import Design
 from advisor.model.documents.folder_design import is_same_cluster
+from advisor.model.imported.unknown_inputs import qualify_name
 from advisor.recommend.answers.estimates import mark_default_estimates
 from advisor.session import apply_changes
 from advisor.store.designs import SavedDesignFile
@@ -32,6 +36,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from advisor.actions.editing.design_source import DesignSource
+    from advisor.actions.loading.folder_design import FolderDesign
     from advisor.tui import WizardContext
     from advisor.tui.editing.design_edits import DesignEdits
 
@@ -68,6 +73,47 @@ class DesignStorage:
         self._written_design: _WrittenDesign | None = None
         self.uncreated_folder: Path | None = None
         """The folder whose cluster was not created, if the user has said so since its export."""
+        self.may_overwrite = False
+        """Whether the user has chosen the design's file in this session, or agreed to change it."""
+        self._own_export: FolderDesign | None = None
+        self._created_folder: Path | None = None
+        self._read_own_export()
+
+    def _read_own_export(self) -> None:
+        """Read the last export of the folder that holds the design, which is what runs."""
+        file, self._own_export = self.design_file, None
+        if file and file.name == DESIGN_FILE:
+            from advisor.actions.loading.folder_design import read_folder_of  # slow to import
+
+            self._own_export = read_folder_of(file)
+        self._work.session.note_export(self._own_export.exported if self._own_export else None)
+
+    @property
+    def own_folder(self) -> LinkedFolder | None:
+        """The exported folder that holds the design, with the design of its last export."""
+        file, export = self.saved_file, self._own_export
+        return LinkedFolder(file, export.exported) if file and export else None
+
+    @property
+    def has_left_folder_tool(self) -> bool:
+        """Whether the design is now for another tool than the files beside it."""
+        folder, tool = self.own_folder, self._work.design.provisioner.tool
+        return folder is not None and folder.design.provisioner.tool is not tool
+
+    @property
+    def has_outdated_files(self) -> bool:
+        """Whether the files of the design's folder were generated from an earlier version."""
+        return bool(self._own_export and self._own_export.list_pending_fields(self._work.design))
+
+    def is_known_as_created(self, folder: LinkedFolder) -> bool:
+        """Return whether the user has said that the cluster of ``folder`` exists."""
+        return folder.file.path == self._created_folder or is_known_as_created(folder, self._store)
+
+    def note_creation(self, folder: LinkedFolder, *, is_created: bool) -> None:
+        """Take the user's answer. A read-only session remembers a yes only until it ends."""
+        remember_creation(folder, self._store, is_created=is_created)
+        self._created_folder = folder.file.path if is_created else None
+        self.uncreated_folder = None if is_created else folder.file.path.parent
 
     @property
     def design_file(self) -> Path | None:
@@ -104,7 +150,7 @@ class DesignStorage:
         if self._work.cluster and self._work.cluster.conflicts:
             return SaveAlert.CONFLICT
         if self._work.is_saved:
-            return None
+            return SaveAlert.OUTDATED_FILES if self.has_outdated_files else None
         if self._work.cluster is None or self._work.origin:
             return SaveAlert.NOT_SAVED
         if self._work.cluster.has_preview:
@@ -115,6 +161,8 @@ class DesignStorage:
 
     def suggested_name(self) -> str:
         """Return the design's saved name, or suggest an unused one."""
+        if self.has_left_folder_tool:
+            return self.suggest_copy_name()
         if self._work.origin:
             return self._work.origin
         name = slugify_design_name(self._work.design.name)
@@ -124,6 +172,22 @@ class DesignStorage:
         while name in taken:
             name, number = f"{stem}-{number}", number + 1
         return name
+
+    def suggest_copy_name(self) -> str:
+        """Return a name for a copy that no design has, not even a deleted one."""
+        from advisor.actions.saved_designs import SavedDesigns  # not for the first paint
+
+        design, name = self._work.design, slugify_design_name(Path(self.label).stem)
+        suffix = design.provisioner.tool.value if self.has_left_folder_tool else "copy"
+        return SavedDesigns(self._store).suggest_name(name, suffix)
+
+    @property
+    def label(self) -> str:
+        """The design's name in the wizard. A folder's design has that of its cluster."""
+        origin = self._work.origin
+        if origin and Path(origin).name != DESIGN_FILE:
+            return origin
+        return qualify_name(self._work.design, "(name unknown)")
 
     @property
     def can_save_under_own_name(self) -> bool:
@@ -142,16 +206,32 @@ class DesignStorage:
         expected = self._digest if reference == self._work.origin else None
         design = self._rename_for(reference)
         located = self._locate_source_from(self._store_source_copy(design, folder), reference)
+        if (
+            self.own_folder
+            and self._locate(reference).resolve() == self.own_folder.file.path.resolve()
+        ):
+            located = self._prepare_for_own_folder(located)
         content = self._keep_comments(located)
         saved = self._store.save(reference, content, expected=expected, overwrite=overwrite)
         self._work.session.replace(design, "Rename the cluster")
         if saved.name != self._work.origin:
             self._link_to_written_folder(saved)
-        self._work.origin = saved.name
+            self._work.origin = saved.name
+            self._read_own_export()
+        self.may_overwrite = True
         self.mark_saved(saved)
         self.delete_recovery_file()
         self._work.changed.publish(self._work)
         return saved
+
+    def _prepare_for_own_folder(self, design: Design) -> Design:
+        """A folder keeps its tool. It also counts as created again, so that no "not yet" lasts."""
+        if self.has_left_folder_tool:
+            raise StorageError(
+                "The files in this folder are for another tool.",
+                hint="Save the design under a new name, or export it to its own folder.",
+            )
+        return update_origin(design, exists=True) if self._work.opened.origin.exists else design
 
     def _link_to_written_folder(self, saved: SavedDesignFile) -> None:
         """Let a later session find the folder that was written before the design had a file."""
@@ -178,12 +258,12 @@ class DesignStorage:
             )
         if reference == self._work.origin or not self.is_named_after_file:
             return design
-        if not is_path(reference):
-            return apply_changes(design, build_rename_patch(design, reference))
-        if self._work.origin or design.name in presets.names():
-            name = slugify_design_name(Path(reference).stem)
-            return apply_changes(design, build_rename_patch(design, name))
-        return design  # the first file of a design that already has a unique name
+        if is_path(reference) and not (self._work.origin or design.name in presets.names()):
+            return design  # the first file of a design that already has a unique name
+        from advisor.actions.designs import release_renamed_copy  # not for the first paint
+
+        name = slugify_design_name(Path(reference).stem) if is_path(reference) else reference
+        return release_renamed_copy(design, apply_changes(design, build_rename_patch(design, name)))
 
     def _locate_source_from(self, design: Design, reference: str) -> Design:
         """Return ``design`` with the location of its files as seen from ``reference``."""
@@ -208,11 +288,12 @@ class DesignStorage:
 
     @property
     def export_folder(self) -> str:
-        """The folder that holds the design, or that it was last exported to; else empty."""
-        file = self.design_file
+        """The folder that holds the design or got its last export, if that has the same target."""
+        file, (target, folder) = self.design_file, self._written_folder
         if file and file.name == DESIGN_FILE:
-            return str(file.parent)
-        target, folder = self._written_folder
+            own_target = self._own_export.record.target if self._own_export else None
+            if own_target in (None, self._work.export_target):
+                return str(file.parent)
         return folder if target == self._work.export_target else ""
 
     def note_next_steps(self, steps: Sequence[str]) -> None:
@@ -235,8 +316,13 @@ class DesignStorage:
             return
         self._written_design = _WrittenDesign(folder, self._work.design, design_data)
         self.uncreated_folder = None
-        if self.design_file and self.design_file.resolve() == (folder / DESIGN_FILE).resolve():
+        file = folder / DESIGN_FILE
+        if self.design_file and self.design_file.resolve() == file.resolve():
             self._digest = compute_digest(design_data)
+            self._read_own_export()
+        elif self.own_folder:  # the earlier folder stays as it is
+            name = str(file) if file.parent != Path() else f"./{file}"
+            self.move_to(SavedDesignFile(name, file, compute_digest(design_data)))
         elif self._work.origin or self._get_source():
             if self.saved_file and not self._work.is_saved:
                 mark_outdated(self.saved_file, self._store)
@@ -264,8 +350,9 @@ class DesignStorage:
     def move_to(self, file: SavedDesignFile) -> None:
         """Keep the design in ``file`` from now on. Its earlier file stays as it is."""
         self._work.origin, self._digest = file.name, file.digest
-        self._given_up = False
+        self._given_up = self.may_overwrite = False
         self.delete_recovery_file()
+        self._read_own_export()
 
     @property
     def saved_file(self) -> SavedDesignFile | None:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from functools import partial
-from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from advisor import recommend
 from advisor.actions.company_defaults import (
@@ -17,7 +16,7 @@ from advisor.actions.loading.cluster import LoadedCluster
 from advisor.errors import AdvisorError
 from advisor.inputs import InputKind, LoadedDesign
 from advisor.model.derived_fields import update_origin
-from advisor.model.design import Design, cluster_exists
+from advisor.model.design import Design, cluster_exists, is_imported
 from advisor.store.origins import load_original_file
 from advisor.store.recovery import RecoveredDesign
 from advisor.tui.editing.design_edits import DesignEdits, changes_settings
@@ -29,6 +28,7 @@ if TYPE_CHECKING:
 
     from advisor.actions.linked_folder import LinkedFolder
     from advisor.actions.opened.reading import Reading
+    from advisor.decisions import Decision
     from advisor.evaluate import Evaluation
     from advisor.recommend.edit_result import Edit
     from advisor.tui import WizardContext
@@ -170,11 +170,30 @@ class OpenDesign(DesignEdits):
         """Whether the cluster has a default name that is neither confirmed nor exported."""
         return not (self.is_named or self.storage.export_folder or cluster_exists(self.design))
 
+    @property
+    def is_name_fixed(self) -> bool:
+        """Whether the design is known to be that of a running cluster. Another tool's is not."""
+        is_open = self.storage.has_left_folder_tool or self.find_unsettled_folder() is not None
+        return cluster_exists(self.design) and not is_open
+
     def find_unsettled_folder(self) -> LinkedFolder | None:
         """Return the design's exported folder, if its cluster may or may not have been created."""
-        if self.storage.uncreated_folder or cluster_exists(self.design):
+        storage = self.storage
+        if storage.uncreated_folder or is_imported(self.design):
             return None
-        return self.storage.find_folder()
+        if not self.design.origin.exists:
+            return storage.find_folder()
+        # The design of every folder counts as created until the user has been asked.
+        folder = storage.own_folder
+        return None if folder is None or storage.is_known_as_created(folder) else folder
+
+    async def answer(
+        self, decision: Decision, value: Any, pool: str | None = None, preview: Edit | None = None
+    ) -> bool:
+        """In a folder, the question whether the cluster exists also withdraws a remembered yes."""
+        if decision.path == "origin.exists" and (folder := self.storage.own_folder):
+            self.storage.note_creation(folder, is_created=value)
+        return await super().answer(decision, value, pool, preview)
 
     def can_commit(self, edit: Edit) -> bool:
         """An edit that was previewed for a planned cluster does not hold for one that exists."""
@@ -183,29 +202,27 @@ class OpenDesign(DesignEdits):
         return super().can_commit(edit)
 
     async def settle_folder(self) -> bool:
-        """Ask whether an exported cluster was created, and if so continue on its folder's design.
+        """Ask whether an exported cluster was created, and return whether ``design`` changed.
 
-        ``edit`` and ``answer`` call this. Await it before a ``commit``, ``apply`` or ``replace``.
+        If it was, the session continues on its folder's design. If not, its name and its nodes are
+        free until the next export. ``edit`` and ``answer`` call this. Await it before a ``commit``,
+        ``apply`` or ``replace``.
 
         Raises:
             AdvisorError: The user has cancelled, or the folder's design cannot be evaluated.
         """
-        folder = self.find_unsettled_folder()
+        folder, before = self.find_unsettled_folder(), self.design
         if folder is None or self.ask_whether_created is None:
             return False
         is_created = await self.ask_whether_created(folder)
-        if is_created:
+        self.storage.note_creation(folder, is_created=is_created)
+        if is_created and not before.origin.exists:
             self.continue_in_folder(folder)
             self.session.amend(update_origin(self.design, exists=True))
-        else:
-            self.storage.uncreated_folder = folder.file.path.parent
-        return is_created
-
-    def mark_uncreated(self) -> None:
-        """Free the name and the nodes of the open folder's design, until its next export."""
-        self.session.rebase(partial(update_origin, exists=False))
-        self.storage.uncreated_folder = Path(self.storage.export_folder)
-        self.changed.publish(self)
+        elif before.origin.exists and not is_created:
+            self.session.rebase(partial(update_origin, exists=False))
+            self.changed.publish(self)
+        return self.design is not before
 
     def continue_in_folder(self, folder: LinkedFolder) -> None:
         """Go on as if ``folder`` had been opened. Raises ``AdvisorError``."""

@@ -17,6 +17,7 @@ from advisor.tui.questions.node_groups import INSTANCE_TYPES, get_selected_node_
 _SELECTOR: Final = re.compile(r"\[[^\]]*\]")
 _NODE_GROUP: Final = re.compile(r"nodes\.pools\[([^\]]+)\]")
 _FIELD_PATH: Final = re.compile(r"[a-z_]+(\[[^\]]*\]|\.[a-z_]+)*")
+_ZONES_FOR_QUORUM: Final = 3
 _SET_ALONG_WITH: Final = {
     "addons.snapshot_controller": "storage.snapshots",
     "control_plane.api_load_balancer": "control_plane.dns",
@@ -53,6 +54,11 @@ def find_finding_field(finding: Finding, design: Design) -> str:
         return next(iter(list_example_bucket_paths(design)), finding.path)
     if finding.rule == "NET-008" and design.network.subnets:
         return "network.subnets"  # listed subnets keep their size in a larger VPC CIDR
+    if finding.rule == "AZ-005" and len(design.placement.zones) < _ZONES_FOR_QUORUM:
+        return "placement.zones"  # no placement of the members in fewer AZs keeps the quorum
+    decision = decisions.find_decision_by_path(finding.path) if finding.path else None
+    if decision is not None and not decisions.is_offered(decision, design):
+        return _SET_ALONG_WITH.get(finding.path, finding.place)
     return finding.place
 
 

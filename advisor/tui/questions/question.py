@@ -24,7 +24,7 @@ from advisor.decisions.wording.prompts import get_prompt
 from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import is_stand_in
 from advisor.model.imported.unknown_inputs import qualify_answer
-from advisor.rules import Severity
+from advisor.rules import Finding
 
 LONG_LIST: Final = 16
 """Questions with more options than this can be searched."""
@@ -99,8 +99,10 @@ class WizardQuestion:
     text: str = ""
     """The current answer as editable text."""
     unit: str = ""
-    mark: Severity | None = None
-    """The highest severity among the findings for this question."""
+    findings: tuple[Finding, ...] = ()
+    """The errors and warnings that another answer to this question resolves, worst first."""
+    has_new_finding: bool = False
+    """Whether the design did not have one of them when it was opened."""
     several: bool = False
     """Whether multiple options can be selected."""
     assumed: bool = False
@@ -190,7 +192,6 @@ def build_question(
     design: Design,
     catalog: Catalog,
     pool: str | None,
-    mark: Severity | None,
 ) -> WizardQuestion:
     """Build the view model for ``decision`` in ``design``."""
     value = decisions.get_answer(decision, design, pool)
@@ -223,7 +224,6 @@ def build_question(
         if decision.input in STRUCTURED_INPUTS
         else format_for_input(value),
         unit=decision.unit,
-        mark=mark,
         several=decision.input == Input.MANY,
     )
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
+from advisor.decisions.route import is_follow_up
 from advisor.model.vocabulary import Tool
 from advisor.tui.questions.question import AnswerStatus, WizardQuestion
 
@@ -16,6 +17,7 @@ def mark_skipped(questions: Sequence[WizardQuestion], tool: Tool | None) -> list
     """Mark the screens that have nothing to ask. ``tool`` is the one that the user asked for."""
     skipped = {each.screen for each in questions if _skips_screen(each, tool)}
     skipped -= {each.screen for each in questions if each.status is AnswerStatus.MISSING}
+    skipped -= {each.screen for each in questions if each.has_new_finding}
     return [replace(each, is_skipped=each.screen in skipped) for each in questions]
 
 
@@ -54,6 +56,18 @@ def find_next_screen(questions: Sequence[WizardQuestion], position: int) -> int 
             examples = (at for at in screen if questions[at].status is AnswerStatus.EXAMPLE)
             return next(examples, screen.start)
     return None
+
+
+def find_follow_up(questions: Sequence[WizardQuestion], position: int) -> int | None:
+    """Return the next row of this screen at which Enter stops, on the way to a new finding.
+
+    The follow-up questions before that one are stops too, because they can be its cause.
+    """
+    later = range(position + 1, find_screen(questions, position).stop)
+    marked = next((row for row in later if questions[row].has_new_finding), None)
+    if marked is None:
+        return None
+    return next(row for row in later if row == marked or is_follow_up(questions[row].key))
 
 
 def find_next_row(questions: Sequence[WizardQuestion], position: int) -> int | None:

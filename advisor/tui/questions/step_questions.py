@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, NamedTuple
 
@@ -10,8 +10,11 @@ from advisor import decisions
 from advisor.catalog import Catalog
 from advisor.decisions import Decision, Step
 from advisor.decisions.route import get_route_position, get_screen_title, is_on_route
+from advisor.evaluate import Evaluation
 from advisor.model.design import Design
+from advisor.recommend.options.option_findings import is_about_architecture
 from advisor.rules import Finding, Severity
+from advisor.tui.questions.field_lookup import find_finding_field
 from advisor.tui.questions.node_groups import (
     INSTANCE_TYPES,
     build_node_group_selector,
@@ -20,6 +23,8 @@ from advisor.tui.questions.node_groups import (
 from advisor.tui.questions.question import WizardQuestion, build_question
 
 STEP_TITLES: Final = {info.step: info.title for info in decisions.STEPS} | {Step.REVIEW: "Export"}
+_NO_API_CLIENTS: Final = "CP-035"
+"""It only asks for a value, but also shows that the way into a private API was assumed."""
 
 
 class QuestionFilter(NamedTuple):
@@ -40,15 +45,29 @@ def list_asked_decisions(design: Design) -> list[Decision]:
     ]
 
 
-def map_severity_by_decision(findings: Sequence[Finding]) -> dict[str, Severity]:
-    """Map each decision ID to the highest severity among its findings."""
-    return {
-        decision.id: severity
-        for severity in reversed(Severity)
-        for finding in findings
-        if finding.severity is severity and finding.path
-        if (decision := decisions.find_decision_by_path(finding.path))
-    }
+def group_findings_by_decision(evaluation: Evaluation) -> dict[str, list[Finding]]:
+    """Return the findings by the ID of the question that resolves them, worst first."""
+    groups: dict[str, list[Finding]] = {}
+    for finding in evaluation.findings.fired:
+        path = finding.path and find_finding_field(finding, evaluation.design)
+        if path and (decision := decisions.find_decision_by_path(path)):
+            groups.setdefault(decision.id, []).append(finding)
+    return groups
+
+
+def add_findings(
+    question: WizardQuestion, findings: Mapping[str, Sequence[Finding]], known: Collection[str]
+) -> WizardQuestion:
+    """Return ``question`` with its errors and warnings. ``known`` has the earlier rule IDs."""
+    own = tuple(
+        finding
+        for finding in findings.get(question.key.partition("@")[0], ())
+        if finding.severity is not Severity.ADVICE
+        if is_about_architecture(finding) or finding.rule == _NO_API_CLIENTS
+        if not finding.elements or question.pool in (None, *finding.elements)
+    )
+    is_new = any(finding.rule not in known for finding in own)
+    return replace(question, findings=own, has_new_finding=is_new)
 
 
 def list_route_steps(design: Design, sight: QuestionFilter) -> tuple[Step, ...]:
@@ -89,17 +108,13 @@ def build_step_questions(
     """
     asked = [each for each in list_asked_decisions(design) if each.wizard_step == step]
     shown = _filter_questions(asked, design, sight, marked)
-    own = [
-        build_question(each, design, catalog, None, marked.get(each.id))
-        for each in shown
-        if not each.pool
-    ]
+    own = [build_question(each, design, catalog, None) for each in shown if not each.pool]
     pool_questions: list[WizardQuestion] = []
     if step is Step.NODES:
         pool = get_selected_node_group(design, sight.pool)
         pool_questions.append(build_node_group_selector(design, pool))
         pool_questions += [
-            build_question(each, design, catalog, pool.name, marked.get(each.id))
+            build_question(each, design, catalog, pool.name)
             for each in shown
             if each.pool and pool and decisions.applies_to(each, design, pool.name)
         ]

@@ -35,6 +35,7 @@ class SaveAlert(StrEnum):
     NOT_SAVED = "not saved"
     PENDING = "pending changes"
     UNWRITABLE = "not writable to files"
+    OUTDATED_FILES = "files out of date"
     CONFLICT = "conflict with the files"
     UNREADABLE = "files changed, not read"
 

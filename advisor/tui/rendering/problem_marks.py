@@ -10,7 +10,9 @@ from textual.content import Content
 
 from advisor.actions.problem_order import ProblemKind, RankedProblem, rank_problems
 from advisor.rules import Severity
+from advisor.scenarios import ScenarioId
 from advisor.scenarios.outcomes import API, EGRESS, INGRESS
+from advisor.tui.questions.field_lookup import find_finding_field
 from advisor.tui.rendering.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS, WAIVED
 
 if TYPE_CHECKING:
@@ -39,6 +41,7 @@ _DECIDING_FIELDS: Final = {
     INGRESS: "load_balancing.kind",
 }
 """Where a function of the cluster is decided. The others depend on the nodes."""
+_NEED_SECOND_ZONE: Final = (ScenarioId.ZONE, ScenarioId.NAT_GATEWAY, ScenarioId.LOAD_BALANCER_NODE)
 
 
 class ProblemMark(NamedTuple):
@@ -60,10 +63,12 @@ def list_problem_marks(evaluation: Evaluation) -> list[ProblemMark]:
 def _find_field(problem: RankedProblem, evaluation: Evaluation) -> str:
     for finding in problem.findings:
         if finding.path and not finding.about_file:
-            return finding.path
+            return find_finding_field(finding, evaluation.design)
     if not problem.failures:
         return ""
     failure = problem.failures[0]
+    if len(evaluation.design.placement.zones) == 1 and failure.scenario.id in _NEED_SECOND_ZONE:
+        return "placement.zones"
     states = evaluation.scenarios.assess([failure.component]).states
     failed = next((state.name for state in states if state.impact.cause == failure.cause), "")
     return _DECIDING_FIELDS.get(failed, "nodes.pools")

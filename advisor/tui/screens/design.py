@@ -15,8 +15,6 @@ from textual.binding import Binding, BindingType
 from advisor import decisions
 from advisor.decisions import Step
 from advisor.errors import AdvisorError
-from advisor.formats.input_files import DESIGN_FILE
-from advisor.model.imported.unknown_inputs import qualify_name
 from advisor.report.wording.effects import list_effect_phrases
 from advisor.session import EditedQuestion, Session, compute_effect
 from advisor.store.records import POSITION_RECORD, read_record, write_record
@@ -335,10 +333,8 @@ class DesignScreen(WizardScreen[None]):
         is_preset = self.work.made_from == "preset"
         keeps_tool = design.provisioner.tool is self.work.opened.provisioner.tool
         about = format_platform_line(design, has_preset_tool=is_preset and keeps_tool)
-        name = self.work.origin
-        if not name or Path(name).name == DESIGN_FILE:  # every exported folder has that file
-            name = qualify_name(design, "(name unknown)")
-        status = DesignStatus(name, self.work.storage.save_status, self.work.storage.alert, about)
+        storage = self.work.storage
+        status = DesignStatus(storage.label, storage.save_status, storage.alert, about)
         counts = render_problem_counts(self._decide.overview.problems)
         # The Problems view counts again after an edit, so its last figure does not flicker.
         if self._counted and (self._counted.evaluation is self.shown or self._problems):

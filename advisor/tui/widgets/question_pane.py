@@ -20,6 +20,7 @@ from advisor.tui.decision.state import DecisionState
 from advisor.tui.questions.answers import get_value_after_choice
 from advisor.tui.questions.question import QuestionKind, WizardQuestion
 from advisor.tui.questions.route_screens import (
+    find_follow_up,
     find_next_row,
     find_next_screen,
     find_screen,
@@ -341,9 +342,10 @@ class QuestionPane(Vertical, can_focus=True):
     def advance(self, *, by_row: bool = False) -> None:
         """Advance to the next screen or, with ``by_row``, first to the next row of this one."""
         following = find_next_screen(self.questions, self._active)
+        row = (find_next_row if by_row else find_follow_up)(self.questions, self._active)
         if self.origin:
             self.call_later(self.run_action, "screen.return")
-        elif by_row and (row := find_next_row(self.questions, self._active)) is not None:
+        elif row is not None:
             self.activate(row)
         elif following is not None:
             self.activate(following)

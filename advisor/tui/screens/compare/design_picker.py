@@ -2,29 +2,48 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from datetime import UTC, datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from textual.app import App
 
-from advisor import presets
+from advisor.actions.loading.cluster import LoadedCluster
 from advisor.decisions.conditions import describe_stack
 from advisor.decisions.decision import Value
 from advisor.decisions.offers import get_answer
 from advisor.errors import AdvisorError
+from advisor.inputs.overlap import list_input_files
 from advisor.model.design import is_imported
 from advisor.model.queries.provisioners import is_self_managed_stack
-from advisor.recommend.answers.applying import get_question
+from advisor.recommend.answers.applying import Answer, get_question
+from advisor.store.files import is_path
 from advisor.tui.screens.compare.screen import CompareScreen
 from advisor.tui.screens.compare.shared_page import ComparedDesign
 from advisor.tui.screens.dialogs import show_error_dialog
 from advisor.tui.screens.files.export_writing import list_design_files
 from advisor.tui.screens.picker import Picker, PickerItem
+from advisor.tui.start_items import (
+    Fold,
+    StartItem,
+    StartItemKind,
+    build_file_item,
+    is_stored_as,
+    list_start_items,
+)
+from advisor.tui.threads.background import run_in_thread
 from advisor.tui.threads.preview_thread import simulate_scenarios
 
 if TYPE_CHECKING:
+    from pathlib import Path
+
+    from advisor.actions.local_clusters import LocalCluster
+    from advisor.evaluate import Evaluation
+    from advisor.inputs import LoadedDesign
     from advisor.session import Session
     from advisor.tui import WizardContext
     from advisor.tui.editing.open_design import OpenDesign
@@ -56,58 +75,121 @@ async def choose_designs(
     app: App[Any],
     opening: WizardContext,
     work: OpenDesign | None,
-    saved_name: str,
+    first: StartItem | None,
+    clusters: Sequence[LocalCluster],
     originals: Mapping[str, str],
 ) -> CompareScreen | None:
-    """Ask which designs to compare with the open or the named one; None when it is cancelled.
+    """Ask which designs to compare with the open one or with ``first``; None if cancelled.
 
     An open design can also be compared with a variant of itself, which needs no saved copy.
     ``originals`` has the design that each copy was made from, which is offered first.
     """
-    subject = (work.origin or work.design.name) if work else saved_name
-    least = 1 if subject else 2
-    title = f"Compare {subject} with" if subject else "Select designs to compare"
-    original = originals.get(subject)
-    notes = {subject: "as last saved", original: "the original"}
-    saved = sorted(opening.store.names(), key=lambda name: name != original)
-    listed = [
-        PickerItem(name, name, notes.get(name, "saved")) for name in saved if name != saved_name
+    subject = work.storage.label if work else first.name if first else ""
+    own_reference = work.origin if work else first.reference if first else ""
+    original = originals.get(own_reference, "")
+    try:
+        listed = _list_designs(opening, clusters, (own_reference if work else "", original))
+    except AdvisorError as problem:
+        await show_error_dialog(app, "Cannot list the designs", problem)
+        return None
+    listed = [item for item in listed if not _is_subject(item, work, first)]
+    listed.sort(key=lambda item: not _is_original(item, original))
+    items = [
+        PickerItem(item, item.name, _describe_item(item, own_reference, original))
+        for item in listed
     ]
     if work:
-        listed += _list_variants(work, subject)
-    listed += [PickerItem(name, name, presets.summary(name)[0]) for name in presets.names()]
-    items = [item for item in listed if not _is_unchanged_open_design(item, work)]
-    chosen = await app.push_screen_wait(Picker(title, items, several=True, least=least))
+        own_count = sum(not _is_built_in(item, original) for item in listed)
+        items[own_count:own_count] = _list_variants(work, subject)
+    title = f"Compare {subject} with" if subject else "Select designs to compare"
+    chosen = await app.push_screen_wait(Picker(title, items, several=True, least=2 - bool(subject)))
     if chosen is None:
         return None
-    # The open design has an empty reference. Differences count from the first design.
-    references = [saved_name, *chosen] if subject else chosen
-    references.sort(key=lambda name: name != original)
-    designs = []
-    for reference in references:
-        try:
-            designs.append(await _load_design(reference, subject, opening, work))
-        except AdvisorError as problem:
-            await show_error_dialog(app, "Cannot compare these designs", problem)
-            return None
-    if work is None:
-        return CompareScreen(designs, opening)
-    if short_names := _list_short_names(work, references):
+    # None stands for the open design. Differences count from the first design.
+    selection: list[StartItem | _Variant | None] = [first, *chosen] if subject else chosen
+    selection.sort(key=lambda each: not _is_original(each, original))
+    try:
+        designs = [await _load_design(each, subject, opening, work) for each in selection]
+    except AdvisorError as problem:
+        await show_error_dialog(app, "Cannot compare these designs", problem)
+        return None
+    if work and (short_names := _list_short_names(work, selection)):
         designs = [
             design._replace(name=name) for design, name in zip(designs, short_names, strict=True)
         ]
         return CompareScreen(designs, opening, subject)
-    if subject in chosen and not work.is_saved:
-        name = f"{subject} (unsaved)"
-        designs = [each._replace(name=name) if each.reference == "" else each for each in designs]
-    return CompareScreen(designs, opening)
+    return CompareScreen(_tell_names_apart(designs, work), opening)
 
 
-def _list_short_names(work: OpenDesign, references: Sequence[str | _Variant]) -> list[str]:
+def _list_designs(
+    opening: WizardContext, clusters: Sequence[LocalCluster], references: Iterable[str]
+) -> list[StartItem]:
+    """Return the start screen's designs with every fold open, and those files that it lacks."""
+    items = list_start_items(
+        opening.store, opening.recoveries, datetime.now(UTC), clusters, {*Fold}
+    )
+    listed = [item for item in items if item.has_design]
+    for path in filter(is_path, references):
+        if not any(is_stored_as(item, path) for item in listed):
+            with suppress(AdvisorError):  # it was moved or deleted since
+                listed.insert(0, build_file_item(opening.load(path)))
+    listed.sort(key=lambda item: item.origin is StartItemKind.PRESET)
+    return listed
+
+
+def _is_original(each: StartItem | _Variant | None, original: str) -> bool:
+    if not isinstance(each, StartItem):
+        return False
+    return is_stored_as(each, original) or (
+        each.origin is StartItemKind.PRESET and each.name == original
+    )
+
+
+def _is_built_in(item: StartItem, original: str) -> bool:
+    return item.origin is StartItemKind.PRESET and item.name != original
+
+
+def _describe_item(item: StartItem, own_reference: str, original: str) -> str:
+    if _is_original(item, original):
+        return f"the original, {item.note}"
+    return "as last saved" if is_stored_as(item, own_reference) else item.note
+
+
+def _tell_names_apart(
+    designs: Sequence[ComparedDesign], work: OpenDesign | None
+) -> list[ComparedDesign]:
+    """Add its place to each design whose name another one has too."""
+    counts = Counter(design.name for design in designs)
+    return [
+        design._replace(name=_add_place(design.name, _describe_place(design, work)))
+        if counts[design.name] > 1
+        else design
+        for design in designs
+    ]
+
+
+def _add_place(name: str, place: str) -> str:
+    """A suggested folder starts with the name, which a narrow column has no room to repeat."""
+    return place if place.startswith(f"{name}-") else f"{name} ({place})"
+
+
+def _describe_place(design: ComparedDesign, work: OpenDesign | None) -> str:
+    if design.item is not None:
+        return design.item.place
+    assert work is not None, "only the open design and its variants are not listed"
+    if not work.is_saved:
+        return "unsaved"
+    folder = work.storage.own_folder
+    return folder.label if folder else work.storage.save_status
+
+
+def _list_short_names(
+    work: OpenDesign, selection: Sequence[StartItem | _Variant | None]
+) -> list[str]:
     """Name the open design and its variants by the one answer in which they differ, if they do."""
-    variants = [other for other in references[1:] if isinstance(other, _Variant)]
+    variants = [other for other in selection[1:] if isinstance(other, _Variant)]
     questions = {variant.question for variant in variants}
-    if len(variants) < len(references) - 1 or len(questions) != 1:
+    if len(variants) < len(selection) - 1 or len(questions) != 1:
         return []
     (question,) = questions
     answer = get_answer(get_question(question), work.design)
@@ -132,17 +214,28 @@ def _list_variants(work: OpenDesign, subject: str) -> list[PickerItem]:
 
 
 async def _load_design(
-    reference: str | _Variant, subject: str, opening: WizardContext, work: OpenDesign | None
+    chosen: StartItem | _Variant | None,
+    subject: str,
+    opening: WizardContext,
+    work: OpenDesign | None,
 ) -> ComparedDesign:
-    if isinstance(reference, _Variant):
-        assert work is not None, "only an open design has variants"
-        return await work.compute(partial(_build_variant, reference, subject))
-    if work is not None and not reference:
-        return ComparedDesign(subject, work.evaluation, reference, list_design_files(work))
-    loaded = opening.load_listed(reference)
-    files = (loaded.saved.path,) if loaded.saved else ()
-    evaluation = opening.evaluator(loaded.design)
-    return ComparedDesign(reference, evaluation, reference, files, loaded.warnings)
+    if isinstance(chosen, StartItem):
+        loaded = chosen.load(opening)
+        evaluation = await run_in_thread(partial(_evaluate, loaded, opening))
+        files: tuple[Path | str, ...] = (loaded.saved.path,) if loaded.saved else ()
+        files += tuple(list_input_files(loaded.input)) if loaded.input else ()
+        return ComparedDesign(chosen.name, evaluation, chosen, None, files, loaded.warnings)
+    assert work is not None, "only the open design and its variants are not listed"
+    if chosen is None:
+        return ComparedDesign(subject, work.evaluation, files=list_design_files(work))
+    return await work.compute(partial(_build_variant, chosen, subject))
+
+
+def _evaluate(loaded: LoadedDesign, opening: WizardContext) -> Evaluation:
+    """A cluster's own files have findings too, which ``compare`` counts."""
+    if isinstance(loaded, LoadedCluster):
+        return loaded.cluster.evaluation
+    return opening.evaluator(loaded.design)
 
 
 def _build_variant(variant: _Variant, subject: str, session: Session) -> ComparedDesign:
@@ -161,13 +254,16 @@ def _build_variant(variant: _Variant, subject: str, session: Session) -> Compare
             f"The variant {variant.label} uses CloudFormation. {describe_stack(design)}"
         )
     simulate_scenarios(evaluation)
-    return ComparedDesign(name, evaluation, warnings=tuple(warnings))
+    answer = Answer(get_question(variant.question), variant.value)
+    return ComparedDesign(name, evaluation, answer=answer, warnings=tuple(warnings))
 
 
-def _is_unchanged_open_design(item: PickerItem, work: OpenDesign | None) -> bool:
-    """Return whether ``item`` is the open design and has no unsaved changes."""
-    if work is None or not work.is_saved:
+def _is_subject(item: StartItem, work: OpenDesign | None, first: StartItem | None) -> bool:
+    """Return whether ``item`` is ``first``, or the open design while that has no changes."""
+    if work is None:
+        return first is not None and item.id == first.id
+    if not work.is_saved:
         return False
     if work.origin:
-        return bool(item.value == work.origin)
-    return item.value == work.design.name and presets.load(item.value) == work.design
+        return is_stored_as(item, work.origin)
+    return item.name == work.storage.label and item.design() == work.design

@@ -14,8 +14,10 @@ if TYPE_CHECKING:
     from textual.app import App
 
     from advisor.evaluate import Evaluation
+    from advisor.recommend.answers.applying import Answer
     from advisor.report.summary.comparison_table import ComparisonTable
     from advisor.tui import WizardContext
+    from advisor.tui.start_items import StartItem
 
 _MAX_NAMES_IN_FILE: Final = 3
 
@@ -25,11 +27,19 @@ class ComparedDesign(NamedTuple):
 
     name: str
     evaluation: Evaluation
-    reference: str | None = None
-    """The name that opens it. Empty for the open design, and None for a variant of that."""
+    item: StartItem | None = None
+    """None for the open design and its variants."""
+    answer: Answer | None = None
+    """The answer that turns the open design into this variant."""
     files: tuple[Path | str, ...] = ()
     """The files that it was read from, which a page must not replace."""
     warnings: tuple[str, ...] = ()
+
+    def list_fix_arguments(self) -> tuple[str, ...]:
+        """Return what loads a saved design or a folder in ``fix``; nothing for any other."""
+        item = self.item
+        is_stored = item is not None and not item.recovery and (item.entry or item.folder)
+        return (item.reference,) if item and is_stored else ()
 
 
 async def write_comparison_page(
@@ -44,7 +54,7 @@ async def write_comparison_page(
 
     warnings = [text for design in designs for text in design.warnings]
     render_page = partial(render_comparison_page, table, warnings)
-    names = [slugify_design_name(Path(design.name).stem) for design in designs]
+    names = [slugify_design_name(design.name) for design in designs]
     if len(names) > _MAX_NAMES_IN_FILE:
         names[1:] = [f"{len(names) - 1}-others"]
     suggested = "-vs-".join(names) + ".html"

@@ -126,7 +126,7 @@ class NodeGroupEditor:
             if types is not None:
                 self._start(partial(self._work.answer, decision, types, group.name))
 
-        question = build_question(decision, self._work.design, catalog, group.name, None)
+        question = build_question(decision, self._work.design, catalog, group.name)
         self._owner.app.push_screen(OptionPicker(question, self._work.thread_session), select)
 
     def _add_for(self, purpose: str | None) -> None:

@@ -72,7 +72,7 @@ class NodeGroupForm(Dialog[None]):
         self._design, self._group, self._catalog, self._apply = design, group, catalog, apply
         asked = ("pool-name",) if group.kind == PoolKind.FARGATE else _LABELS
         self._questions = {
-            key: build_question(get_group_question(key), design, catalog, group.name, None)
+            key: build_question(get_group_question(key), design, catalog, group.name)
             for key in asked
         }
         self._fields = {key: self._build_field(key, q) for key, q in self._questions.items()}

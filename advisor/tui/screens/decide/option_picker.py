@@ -21,7 +21,7 @@ class OptionPicker(Picker):
     def __init__(self, question: WizardQuestion, session: ThreadSession) -> None:
         decision, own = question.decision, session.original
         assert decision is not None
-        choices = build_question(decision, own.design, own.catalog, question.pool, None).choices
+        choices = build_question(decision, own.design, own.catalog, question.pool).choices
         items = [PickerItem(c.value, c.label, c.tradeoff, c.chosen) for c in choices]
         super().__init__(question.title, items, several=question.several)
         self._question, self._previews = question, PreviewThread(self, session)

@@ -87,7 +87,7 @@ async def prompt_for_subnets(app: App[Any], work: OpenDesign) -> None:
 
     async def ask_in_forms() -> bool:
         for name in ("vpc-range", "subnets"):
-            question = build_question(get_question(name), work.design, catalog, None, None)
+            question = build_question(get_question(name), work.design, catalog, None)
             if name == "vpc-range":  # Enter must not confirm a CIDR that is only assumed
                 is_known = design.network.subnets or "network.vpc_cidr" in design.origin.given
                 why = f"Enter the primary CIDR of {vpc_id}, such as 10.42.0.0/16."

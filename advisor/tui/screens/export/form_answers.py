@@ -47,7 +47,7 @@ class FormAnswers:
         self._export: Export | None = None
         self._filled: set[str] = set()
         self._addons: dict[str, str] = {}
-        self._typed_output = ""
+        self._target, self._typed_output = work.export_target, ""
         self._domain_answers: dict[str, str] = {}
         """What "No domain yet" has replaced."""
 
@@ -55,6 +55,8 @@ class FormAnswers:
         """Take the missing values of an export. An edit of the cluster's own files has none."""
         design = self._work.design
         self._export = preview.ready.export if preview.ready and not preview.is_edit else None
+        if self._target != self._work.export_target:  # another tool gets its own folder
+            self._target, self._typed_output = self._work.export_target, ""
         values = self._export.missing_values if self._export else find_subnet_placeholder(design)
         self.missing = {
             each.field: each for each in values if decisions.find_decision_by_path(each.field)
@@ -75,7 +77,7 @@ class FormAnswers:
 
     def list_keys(self) -> list[str]:
         """Return the rows to show. One that was filled in here stays, for corrections."""
-        keys = [] if cluster_exists(self._work.design) else [NAME]
+        keys = [] if self._work.is_name_fixed else [NAME]
         keys += sorted(
             filter(self._is_shown, {*self.missing, *self._filled, SUBNETS, DOMAIN} - {NAME}),
             key=_rank_path,
@@ -115,7 +117,7 @@ class FormAnswers:
     def _build_question(self, path: str) -> WizardQuestion:
         decision = decisions.find_decision_by_path(path)
         assert decision is not None, path
-        return build_question(decision, self._work.design, self._work.session.catalog, None, None)
+        return build_question(decision, self._work.design, self._work.session.catalog, None)
 
     async def set_text(self, key: str, text: str) -> None:
         """Take a typed value. A domain also restores the answers of "No domain yet"."""
@@ -133,7 +135,7 @@ class FormAnswers:
         ):
             raise AdvisorError(fault)
         await work.settle_folder()
-        if key == NAME and cluster_exists(work.design):
+        if key == NAME and work.is_name_fixed:
             raise AdvisorError("A cluster that exists cannot be renamed.")
         assert question.decision is not None
         changes = decisions.build_offered_answer_patch(question.decision, value, work.design)

@@ -6,7 +6,7 @@ import os
 from collections.abc import Callable
 from io import BytesIO
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar, Final
 
 from textual.binding import Binding, BindingType
 from textual.content import Content
@@ -14,8 +14,9 @@ from textual.widgets import Input, OptionList
 
 from advisor.errors import AdvisorError
 from advisor.model.documents.document import write_design
+from advisor.model.text import printable
 from advisor.store.designs import ConflictError, NameTaken
-from advisor.store.files import is_path, validate_design_name
+from advisor.store.files import format_path, is_path, validate_design_name
 from advisor.tui.path_completion import (
     PathCompletion,
     complete_common_prefix,
@@ -37,6 +38,9 @@ if TYPE_CHECKING:
 
     from advisor.inputs import LoadedDesign
     from advisor.tui.editing.open_design import OpenDesign
+
+SAVE: Final = DialogChoice("save", "s", "Save")
+SAVE_COPY: Final = DialogChoice("copy", "a", "Save as a copy")
 
 
 class FilePicker(FilterDialog["LoadedDesign"]):
@@ -127,12 +131,43 @@ async def ask_for_file(app: App[Any], load: Callable[[str], LoadedDesign]) -> Lo
 
 async def save(app: App[Any], work: OpenDesign) -> bool:
     """Save to the design's existing location or under its name, or else prompt for one."""
+    if work.storage.has_left_folder_tool:
+        return await save_as(app, work, "Save a copy for the other tool")
     if work.origin or work.storage.can_save_under_own_name:
         return await _save_to(app, work, work.storage.suggested_name())
     return await save_as(app, work)
 
 
-async def save_as(app: App[Any], work: OpenDesign, title: str = "Save the design") -> bool:
+async def ask_before_overwriting(app: App[Any], work: OpenDesign) -> str | None:
+    """Return the ID of ``SAVE`` or ``SAVE_COPY``. Only the first change of a file needs consent."""
+    if work.is_saved or work.storage.may_overwrite or not _overwrites_file(work):
+        return SAVE.id
+    question = Ask("Save the changes?", _describe_saving(work), (SAVE, SAVE_COPY, CANCEL))
+    return await app.push_screen_wait(question)
+
+
+def _overwrites_file(work: OpenDesign) -> bool:
+    return bool(work.origin) and not work.storage.has_left_folder_tool
+
+
+def _describe_saving(work: OpenDesign) -> str:
+    """Say where Save puts the changes."""
+    folder = work.storage.own_folder
+    if work.cluster and not work.origin:
+        return "Save keeps them in a design. To write them to your files, cancel and press w."
+    if folder and work.storage.has_left_folder_tool:
+        return f"Save keeps them in a copy, because {folder.label} is for another tool."
+    if folder:
+        file = format_path(folder.file.path)
+        return f"Save overwrites {file}. The files beside it change only with the next export."
+    if is_path(work.origin):
+        return f"Save overwrites {printable(work.origin)}."
+    return f'Save overwrites the saved design "{work.origin}".' if work.origin else ""
+
+
+async def save_as(
+    app: App[Any], work: OpenDesign, title: str = "Save the design", suggestion: str = ""
+) -> bool:
     """Ask for a name or a path, and save there."""
     naming = (
         "The cluster is named after the design, so that each design deploys separately."
@@ -143,7 +178,7 @@ async def save_as(app: App[Any], work: OpenDesign, title: str = "Save the design
         AskLine(
             title,
             f"Enter a name (lowercase letters, digits and hyphens) or a .yaml file path. {naming}",
-            work.storage.suggested_name(),
+            suggestion or work.storage.suggested_name(),
             _validate_name_or_path,
         )
     )
@@ -162,16 +197,14 @@ async def confirm_close(app: App[Any], work: OpenDesign | None) -> bool:
     """Prompt to save or discard unsaved changes. Return False if the user cancels."""
     if work is None or work.is_saved:
         return True
-    answers = (
-        DialogChoice("save", "s", "Save"),
-        DialogChoice("discard", "d", "Discard changes"),
-        CANCEL,
-    )
-    text = "Save keeps them in a design. To write them to your files, cancel and press w."
-    question = Ask("This design has unsaved changes.", text if work.cluster else "", answers)
+    copy = (SAVE_COPY,) if _overwrites_file(work) else ()
+    answers = (SAVE, *copy, DialogChoice("discard", "d", "Discard changes"), CANCEL)
+    question = Ask("This design has unsaved changes.", _describe_saving(work), answers)
     answer = await app.push_screen_wait(question)
-    if answer == "save":
+    if answer == SAVE.id:
         return await save(app, work)
+    if answer == SAVE_COPY.id:
+        return await save_as(app, work, SAVE_COPY.label, work.storage.suggest_copy_name())
     if answer == "discard":
         work.storage.discard_changes()
         return True
@@ -201,9 +234,10 @@ async def _save_to(
     except AdvisorError as problem:
         await show_error_dialog(app, "Cannot save the design", problem)
         return False
-    app.notify(
-        f"Saved: {saved.path}\nTo try a variant in a copy, press d.", timeout=6, markup=False
-    )
+    hint = "To try a variant in a copy, press d."
+    if work.storage.has_outdated_files:
+        hint = "The files in its folder are now out of date. To export again, press w."
+    app.notify(f"Saved: {saved.path}\n{hint}", timeout=6, markup=False)
     if displaced := saved.describe_displaced():
         app.notify(displaced, timeout=10, markup=False)
     return True

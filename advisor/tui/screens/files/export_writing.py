@@ -100,6 +100,8 @@ def suggest_output(work: OpenDesign, export: Export) -> str:
     if linked is not None and linked.design.provisioner.tool == export.target:
         return f"{linked.file.path.parent}/"
     name = f"{work.design.name}-{export.target}"
+    if own := work.storage.own_folder:  # beside the folder of the other tool, never inside it
+        name = os.path.normpath(own.file.path.parent / os.pardir / name)
     return name + _get_suffix(export) if export.is_single_file else f"{name}/"
 
 
@@ -162,7 +164,8 @@ async def write_export(
             case FolderExport(folder=planned):
                 update, export = planned.update, planned.update.export
                 notes += describe_changed_files(update)
-                notes += describe_changes(update)
+                if not (update.is_uncreated and update.new_cluster_reasons):
+                    notes += describe_changes(update)
                 notes += describe_existing_files(path, update.written)
                 if not await write_folder(app, planned, work):
                     return None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
@@ -20,22 +21,22 @@ if TYPE_CHECKING:
     from advisor.actions.linked_folder import LinkedFolder
     from advisor.tui.editing.open_design import OpenDesign
 
+_CREATED: Final = DialogChoice("yes", "y", "Yes: the folder's design keeps its name and its nodes")
 _NOT_CREATED: Final = DialogChoice("no", "n", "Not yet: its name, nodes and CIDRs can still change")
-_CREATED: Final = DialogChoice("yes", "y", "Yes: edit the folder's design, which keeps its nodes")
-_RUNNING: Final = DialogChoice("yes", "y", "Yes: it keeps its name and its nodes")
+_REMEMBERED: Final = 'A yes is remembered. To withdraw it, press / and find "Cluster exists".'
 _OPEN_FOLDER: Final = DialogChoice("folder", "f", "Open the folder's design")
 _OPEN_COPY: Final = DialogChoice("copy", "s", "Stay in the saved copy")
 
 
 async def ask_whether_created(app: App[Any], work: OpenDesign, folder: LinkedFolder) -> bool:
     """Return whether the cluster of ``folder`` exists. Raises ``AdvisorError`` if cancelled."""
-    paragraphs = [f"This design was exported to {folder.label}"]
-    if differences := describe_differences(work, folder):
-        paragraphs.append(differences)
-    title = f'Was the cluster "{work.design.name}" created?'
-    answer = await app.push_screen_wait(
-        Ask(title, "\n\n".join(paragraphs), (_NOT_CREATED, _CREATED))
-    )
+    differences = "" if work.design.origin.exists else describe_differences(work, folder)
+    if not differences and work.storage.is_known_as_created(folder):
+        return True
+    paragraphs = (f"This design was exported to {folder.label}", differences, _REMEMBERED)
+    title = f'Was the cluster "{folder.design.name}" created?'
+    text = "\n\n".join(filter(None, paragraphs))
+    answer = await app.push_screen_wait(Ask(title, text, (_CREATED, _NOT_CREATED)))
     if answer == _NOT_CREATED.id:
         return False
     is_in_folder = not differences or work.storage.is_exported
@@ -44,31 +45,23 @@ async def ask_whether_created(app: App[Any], work: OpenDesign, folder: LinkedFol
     raise AdvisorError("The edit was cancelled.")
 
 
-async def ask_about_draft(app: App[Any], work: OpenDesign) -> bool:
-    """If the open folder has missing values, ask whether it was deployed, and return True.
+async def ask_about_draft(work: OpenDesign) -> bool:
+    """Return whether the open folder has missing values, which is when its first edit is due.
 
     The values prove nothing, because a pipeline can fill them into a copy of the files.
     """
-    missing = await work.compute(partial(_list_missing_titles, work.export_target))
-    if missing:
-        title = f'Was the cluster "{work.design.name}" created?'
-        text = f"This folder still lacks these values: {', '.join(missing)}."
-        if (
-            await app.push_screen_wait(
-                Ask(title, text, (_NOT_CREATED, _RUNNING), selected=_RUNNING.id)
-            )
-            == _NOT_CREATED.id
-        ):
-            work.mark_uncreated()
-    return bool(missing)
+    is_draft = await work.compute(partial(_has_missing_values, work.export_target))
+    if is_draft:
+        with suppress(AdvisorError):  # the first edit asks again
+            await work.settle_folder()
+    return is_draft
 
 
-def _list_missing_titles(target: str, session: Session) -> list[str]:
+def _has_missing_values(target: str, session: Session) -> bool:
     try:
-        exported = export(target, session.design, session.catalog)
+        return bool(export(target, session.design, session.catalog).missing_values)
     except AdvisorError:  # the Export tab reports it
-        return []
-    return [value.title for value in exported.missing_values]
+        return False
 
 
 async def offer_newer_folder(app: App[Any], work: OpenDesign, folder: LinkedFolder) -> None:

@@ -33,6 +33,9 @@ if TYPE_CHECKING:
 _WRITE: Final = DialogChoice("write", "w", "Write")
 _REPLACE: Final = DialogChoice("write", "r", "Replace")
 _KEEP: Final = DialogChoice("keep", "k", "Keep the nodes")
+_NOT_CREATED: Final = (
+    "none, because the cluster was not created; if it was, the scripts stop instead of changing it"
+)
 _COPIES: Final = f"Replacing keeps a copy of each file in {COPIES_FOLDER}."
 
 
@@ -65,6 +68,12 @@ async def _accepts_changes(
     notice = build_folder_notice(preview, work.session.evaluate)
     if notice is None:
         return True
+    name = "the current folder" if path == Path() else path
+    title = f"Write this change to {name}?"
+    is_new_cluster = bool(preview.changes and preview.changes.fixed_fields)
+    if is_new_cluster and preview.is_uncreated:
+        text = render_notice(notice._replace(disruption=_NOT_CREATED, is_disruptive=False))
+        return await app.push_screen_wait(Ask(title, text, (_WRITE, CANCEL))) == _WRITE.id
     kept = await work.compute(lambda session: offer_keeping_nodes(preview, session.start_variant))
     changes = describe_changes(preview, notice.named_effects)
     details = [f"  {line}" if isinstance(line, Detail) else line for line in changes]
@@ -75,9 +84,6 @@ async def _accepts_changes(
         )
     offer = [describe_kept_nodes(kept), ""] if kept else []
     text = Content("\n").join((render_notice(notice), *map(Content, ("", *offer, *details))))
-    is_new_cluster = bool(preview.changes and preview.changes.fixed_fields)
-    name = "the current folder" if path == Path() else path
-    title = f"Write this change to {name}?"
     if is_new_cluster:
         title = f"The export in {name} would need a new cluster."
     choices = (CANCEL, _REPLACE) if is_new_cluster else (_WRITE, CANCEL)

@@ -6,11 +6,9 @@ The change is made while the dialog is open, so that an error appears below the 
 from __future__ import annotations
 
 from functools import partial
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from advisor.formats.input_files import DESIGN_FILE
-from advisor.store.files import slugify_design_name
+from advisor.store.files import is_path
 from advisor.tui.screens.dialogs import AskLine
 
 if TYPE_CHECKING:
@@ -41,7 +39,7 @@ async def duplicate_saved(
 ) -> str | None:
     """Ask for a name, and copy a saved design."""
     text = _describe_copy(is_imported=bool(entry.design and entry.design.origin.tool))
-    suggestion = _suggest_copy_name(designs, entry.name)
+    suggestion = designs.suggest_name(entry.name, "copy")
     duplicate = partial(designs.duplicate, entry.name)
     name = await app.push_screen_wait(
         AskLine(f"Duplicate {entry.name}", text, suggestion, duplicate)
@@ -60,19 +58,19 @@ async def duplicate_open(
     if not await ensure_original(app, work):
         return None
     await work.confirm_nodes()
-    original = work.origin or work.design.name
+    original = work.origin or (work.design.name if work.made_from == "preset" else "")
+    if not original and work.loaded and is_path(work.loaded.name):
+        original = work.loaded.name
     text = _describe_copy(is_imported=not work.storage.is_named_after_file)
     if not work.is_saved:
         text += " Your unsaved changes go into the copy only."
 
     def save_copy(name: str) -> None:
         designs.require_free_name(name)
-        is_listed = bool(work.origin) or work.made_from == "preset"
-        designs.register_copy(original if is_listed else None, work.storage.save(name))
+        designs.register_copy(original or None, work.storage.save(name))
 
-    is_in_folder = Path(original).name == DESIGN_FILE  # every folder's file has that name
-    suggestion = _suggest_copy_name(designs, work.design.name if is_in_folder else original)
-    form = CopyOrSiblingForm(f"Duplicate {original}", text, suggestion, save_copy)
+    suggestion = work.storage.suggest_copy_name()
+    form = CopyOrSiblingForm(f"Duplicate {work.storage.label}", text, suggestion, save_copy)
     name = await app.push_screen_wait(form)
     if form.environment is not None:
         return await derive_sibling(app, designs, opening, work, form.environment)
@@ -83,10 +81,6 @@ def _describe_copy(*, is_imported: bool) -> str:
     if is_imported:
         return "Name the copy. It describes the same imported cluster, which keeps its name."
     return "Name the copy. Its cluster gets this name too, so that it deploys separately."
-
-
-def _suggest_copy_name(designs: SavedDesigns, original: str) -> str:
-    return designs.suggest_name(slugify_design_name(Path(original).stem), "copy")
 
 
 def _announce_copy(app: App[Any], name: str | None) -> str | None:

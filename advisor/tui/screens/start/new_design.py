@@ -82,7 +82,7 @@ class NewDesignScreen(WizardScreen[NewDesign | None]):
     def compose_body(self) -> ComposeResult:
         """Create the form, and a pane where the designs will be."""
         self._space_questions()  # the first frame precedes the first resize
-        yield build_banner(self._heading, "You can change answers later.")
+        yield build_banner(self._heading, "Answers can change until you deploy.")
         with Vertical(id="new-design"):
             with Horizontal(id="needs"):
                 yield self._form

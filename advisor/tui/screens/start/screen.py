@@ -50,6 +50,8 @@ class StartChosen(Message):
     """The user selected ``item`` on the start screen."""
 
     item: StartItem
+    is_duplicated: bool = False
+    """Whether to go on to copy it, which only an open design of a folder can be."""
 
 
 _PREVIEW_SECONDS: Final = 0.08
@@ -95,7 +97,7 @@ class StartScreen(WizardScreen[None]):
         self._details: StartPreview | None = None
         self._list = StartList()
         self._timer: Handle | None = None
-        self._clusters = clusters
+        self.clusters = clusters
         self._open_folds: set[str] = set()
         self._last_deleted: str | None = None
 
@@ -150,15 +152,18 @@ class StartScreen(WizardScreen[None]):
         return key.key in ("up", "down", "home", "end")
 
     def add_clusters(self, clusters: Sequence[LocalCluster]) -> None:
-        """List the clusters of the working directory. Inside an exported folder, select it."""
-        self._clusters = clusters
+        """List the clusters of the working directory. Select an exported folder that leads them."""
+        self.clusters = clusters
         self.fill()
         assert isinstance(self.app, BaseApp)
         items = list(self._list.items.values())
         if self.app.has_input or items[0].recovery:
             return
-        if here := choose_start_item(items, DESIGN_FILE):
-            self._list.highlighted = self._list.get_option_index(here.id)
+        wanted = choose_start_item(items, self._first_name or DESIGN_FILE)
+        if wanted is None and items[0].folder is not None:
+            wanted = items[0]
+        if wanted is not None:
+            self._list.highlighted = self._list.get_option_index(wanted.id)
 
     def check_action(self, action: str, parameters: tuple[object, ...]) -> bool | None:
         """Offer the actions that apply to the highlighted item."""
@@ -170,6 +175,8 @@ class StartScreen(WizardScreen[None]):
             return False
         if item.origin is StartItemKind.SAVED:
             return action != "duplicate" or not item.is_broken
+        if action == "duplicate":
+            return item.folder is not None
         return action == "delete" and item.recovery is not None
 
     def list_minor_keys(self) -> tuple[str, ...]:
@@ -202,7 +209,7 @@ class StartScreen(WizardScreen[None]):
                 opening.store,
                 opening.recoveries,
                 datetime.now(UTC),
-                self._clusters,
+                self.clusters,
                 self._open_folds,
                 reads_designs=self._is_connected,
             )
@@ -290,16 +297,17 @@ class StartScreen(WizardScreen[None]):
         self._list.highlighted = self._list.get_option_index(first.id)
 
     async def action_compare(self) -> None:
-        """Compare the highlighted saved design with others, or else any designs."""
+        """Compare the highlighted design with others, or else any designs."""
         item = self.current
-        name = (
-            item.name if item and item.origin is StartItemKind.SAVED and not item.is_broken else ""
-        )
-        await self.app.run_action(("app", "compare", (name,)))
+        first = item if item and item.has_design else None
+        await self.app.run_action(("app", "compare", (first,)))
 
     @in_background(exclusive=True, group="dialog")
     async def action_duplicate(self) -> None:
         """Copy the highlighted design, and open the copy."""
+        if self.current and self.current.folder is not None:
+            self.post_message(StartChosen(self.current, is_duplicated=True))
+            return
         entry = self.current.entry if self.current else None
         if entry and (name := await saved_designs.duplicate_saved(self.app, self._designs, entry)):
             self.fill(name)
