@@ -255,8 +255,8 @@ _REGION_LOCATIONS: Final = {
     "me-south-1": "Bahrain",
     "mx-central-1": "Mexico",
     "sa-east-1": "Sao Paulo",
-    "us-east-1": "Virginia",
+    "us-east-1": "N. Virginia",
     "us-east-2": "Ohio",
-    "us-west-1": "California",
+    "us-west-1": "N. California",
     "us-west-2": "Oregon",
 }

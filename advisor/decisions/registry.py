@@ -6,7 +6,6 @@ import re
 from functools import cache
 from typing import Final
 
-from advisor.decisions.bucket_answers import convert_bucket_answer
 from advisor.decisions.decision import Decision, Input, Option, Step, StepInfo, Value
 from advisor.decisions.needs import declarations
 from advisor.decisions.questions import (
@@ -32,6 +31,7 @@ from advisor.decisions.questions import (
     review,
     storage,
 )
+from advisor.decisions.text_answers import normalize_text_answer
 from advisor.errors import NotFoundError
 from advisor.model import paths
 from advisor.model.base import Section
@@ -185,7 +185,7 @@ def build_answer_patch(
     value = answer.value if isinstance(answer, Option) else answer
     option = answer if isinstance(answer, Option) else _find_option_by_value(decision, value)
     if decision.input is Input.TEXT and isinstance(value, str):
-        value = convert_bucket_answer(decision.path, value)
+        value = normalize_text_answer(decision.path, value)
     if decision.input is Input.MANY and isinstance(value, str):
         value = [value]  # one listed option
     asked_pool = _require_node_group(decision, design, pool)

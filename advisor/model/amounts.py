@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Mapping
 from decimal import Decimal
 from typing import Final
 
@@ -20,18 +19,17 @@ NOT_SET_WORDS: Final = ("", "null", "~", "-", "not set", "not stated")
 """What to type to leave an optional answer out."""
 _AMOUNT: Final = re.compile(r"(?P<number>.*[\d.]) ?(?P<suffix>[^\d.]*)")
 _THOUSANDS: Final = re.compile(r"[1-9]\d{0,2}(,\d{3})+(\.\d+)?")
+_DOTTED_THOUSANDS: Final = re.compile(r"(?<![\d.,])[1-9]\d{0,2}\.\d\d0(?![\de])")
+"""Such as 2.000 or 1.500. A fraction is rarely typed with a final zero."""
 _GIB_PER_SUFFIX: Final = {
     f"{prefix}{ending}": Decimal(base**power) / 2**30
-    for base, prefixes in ((1024, ("Ki", "Mi", "Gi", "Ti")), (1000, ("k", "M", "G", "T")))
+    for base, prefixes in ((1024, ("ki", "mi", "gi", "ti")), (1000, ("k", "m", "g", "t")))
     for power, prefix in enumerate(prefixes, start=1)
-    for ending in ("", "B")
+    for ending in ("", "b")
 }
-_KUBERNETES_SUFFIXES: Final[Mapping[str, Mapping[str, Decimal]]] = {
-    "vCPUs": {"m": Decimal("0.001")},
-    "GiB": _GIB_PER_SUFFIX,
-}
-"""The factor of each suffix, by unit. As in a manifest, its case matters."""
-_OTHER_SPELLINGS: Final = {"GiB": ("gi",), "USD/month": ("/month", "a month", "per month")}
+_NO_SIZES: Final = ("m", "K", "Kb", "Mb", "Gb", "Tb")
+"""Kubernetes reads the first as millibytes, and rejects the second. The rest are bits."""
+_OTHER_SPELLINGS: Final = {"USD/month": ("/month", "a month", "per month")}
 _EXAMPLES: Final = {
     "vCPUs": "16 or 2500m",
     "GiB": "64 or 64Gi",
@@ -43,15 +41,28 @@ class InvalidValueError(AdvisorError):
     """The text is no answer to the question, whatever the design."""
 
 
-def parse_amount(text: str, kind: Number) -> int | float:
-    """Return the amount in the unit of ``kind``. Raises ``InvalidValueError`` with an example."""
+def parse_amount(text: str, kind: Number, *, is_interactive: bool = False) -> int | float:
+    """Return the amount in the unit of ``kind``. Raises ``InvalidValueError`` with an example.
+
+    With ``is_interactive``, a dot that may separate thousands is rejected. Scripts mean a fraction.
+    """
     amount = _read_amount(text.strip(), kind.unit)
     is_in_bounds = math.isfinite(amount) and kind.low <= amount <= kind.high
     if not is_in_bounds or (kind.whole and not amount.is_integer()):
         raise InvalidValueError(
             f'"{printable(text)}" is not a valid answer. {_describe_amounts(kind)}'
         )
+    if is_interactive:
+        _reject_dotted_thousands(text.strip(), kind)
     return int(amount) if amount.is_integer() else amount
+
+
+def _reject_dotted_thousands(text: str, kind: Number) -> None:
+    """Raise ``InvalidValueError`` if ``text`` is also valid with its dot read as a comma."""
+    large = _DOTTED_THOUSANDS.sub(lambda found: found[0].replace(".", ""), text)
+    if large != text and _read_amount(large, kind.unit) <= kind.high:
+        small = _DOTTED_THOUSANDS.sub(lambda found: found[0].rstrip("0").rstrip("."), text)
+        raise InvalidValueError(f'"{printable(text)}" is ambiguous. Type {large} or {small}.')
 
 
 def names_unit(text: str, unit: str) -> bool:
@@ -76,9 +87,11 @@ def _read_amount(text: str, unit: str) -> float:
 
 def _find_factor(suffix: str, unit: str) -> Decimal | None:
     """Return what ``suffix`` multiplies a number by, or None if it does not belong to ``unit``."""
-    if factor := _KUBERNETES_SUFFIXES.get(unit, {}).get(suffix):
-        return factor
     name, word = unit.lower(), suffix.lower()
+    if (unit, suffix) == ("vCPUs", "m"):
+        return Decimal("0.001")
+    if unit == "GiB" and word in _GIB_PER_SUFFIX:
+        return None if suffix in _NO_SIZES else _GIB_PER_SUFFIX[word]
     spellings = {"", name, name.partition("/")[0], name.removesuffix("s")}
     spellings |= {name.replace("/", " per "), *_OTHER_SPELLINGS.get(unit, ())}
     if word in spellings:

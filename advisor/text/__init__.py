@@ -17,6 +17,7 @@ from advisor.text.money import (
 )
 from advisor.text.sentences import (
     capitalize_first,
+    fold_letters,
     join_sentences,
     label_with_colon,
     lower_first_word,
@@ -25,6 +26,7 @@ from advisor.text.sentences import (
 
 __all__ = [
     "capitalize_first",
+    "fold_letters",
     "format_count",
     "format_dollar_change",
     "format_dollars",

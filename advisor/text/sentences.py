@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import unicodedata
 from typing import Final
 
 _NAMES: Final = ("Cluster Autoscaler ", "Karpenter ", "Kubernetes ", "Session Manager ", "Spot ")
@@ -32,3 +33,9 @@ def label_with_colon(label: str) -> str:
 def join_sentences(*sentences: str) -> str:
     """Join sentences into one paragraph, skipping empty ones."""
     return " ".join(filter(None, sentences))
+
+
+def fold_letters(text: str) -> str:
+    """Return ``text`` in lowercase and without accents, to compare it with what a user types."""
+    letters = unicodedata.normalize("NFD", text.lower())
+    return "".join(letter for letter in letters if not unicodedata.combining(letter))

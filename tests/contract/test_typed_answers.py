@@ -44,12 +44,17 @@ AMOUNTS = {
     },
     "memory-requests": {
         "64Gi": 64, "64 GiB": 64, "512Mi": 0.5, "1Ti": 1024, "1,024": 1024, "64m": REJECTED,
-        "2K": REJECTED,
+        "2K": REJECTED, "512mib": 0.5, "1ti": 1024,
     },
     "peak-factor": {"2.5": 2.5, "1,5": REJECTED, "0.5": REJECTED},
     "hours-per-week": {"40 hours": 40, "60 hours per week": 60, "169": REJECTED},
 }  # fmt: skip
-REGIONS = {"region": {"Frankfurt": "eu-central-1", "US-EAST-1": "us-east-1"}}
+REGIONS = {
+    "region": {
+        "Frankfurt": "eu-central-1", "N. Virginia": "us-east-1", "São Paulo": "sa-east-1",
+        "US-EAST-1": "us-east-1",
+    }
+}  # fmt: skip
 CHOICES = {
     "environment": {"prod": "production", "Staging": "staging", "live": REJECTED},
     "tool": {"CFN": "cloudformation"},
@@ -123,7 +128,7 @@ async def type_in_question(question, texts, home):
             app.screen.open_question(question)
             await wait_for_screen(pilot)
             await pilot.press(*start, *text, "enter")
-            is_rejected = f'"{text}" is not a valid' in await wait_for_screen(pilot)
+            is_rejected = f'"{text}" is ' in await wait_for_screen(pilot)
             value = decisions.get_answer(get_question(question), app.work.design)
             results[text] = REJECTED if is_rejected else value
             await pilot.press("escape")  # for a stored design, a dialog offers to resize the nodes
@@ -182,6 +187,16 @@ def parse(question, text):
         ("budget", "None", None),
         ("state-store", "acme-state", "s3://acme-state"),
         ("state-store", "s3://acme/kops", "s3://acme/kops"),
+        ("state-store", "s3://acme-state/", "s3://acme-state"),
+        ("state-store", "s3://acme/kops/", "s3://acme/kops/"),
+        ("discovery-store", "acme-oidc/", "s3://acme-oidc"),
+        ("backup-bucket", "s3://acme-backups/", "acme-backups"),
+        ("application-domain", "Shop.Acme.com", "shop.acme.com"),
+        ("application-domain", "shop.acme.com.", "shop.acme.com"),
+        ("dns-zone", "Z1D633PJN98FT9", "Z1D633PJN98FT9"),
+        ("region", "Virginia", "us-east-1"),
+        ("region", "us-west-1 (California)", "us-west-1"),
+        ("backup-regions", "Northern Virginia, Zürich", ["us-east-1", "eu-central-2"]),
         ("budget", "~", None),
         ("budget", "not stated", None),
         ("kms-key", "none", None),
@@ -231,8 +246,42 @@ def test_too_many_pods_get_an_error_that_names_the_limit():
     assert "150,000" in error.value.hint
 
 
-def test_a_decimal_suffix_is_a_power_of_1000():
-    assert parse_amount("64G", Number(0, 100, unit="GiB", whole=False)) == pytest.approx(59.6046)
+@pytest.mark.parametrize(
+    ("question", "text", "fraction", "advice"),
+    [
+        ("budget", "2.000", 2, "Type 2000 or 2."),
+        ("budget", "$20.000/month", 20, "Type $20000/month or $20/month."),
+        ("pods", "1.000", 1, "Type 1000 or 1."),
+        ("cpu-requests", "1.500", 1.5, "Type 1500 or 1.5."),
+    ],
+)
+def test_only_a_person_is_asked_what_a_dot_means(
+    question, text, fraction, advice, monkeypatch, capsys
+):
+    assert pass_as_option(question, text) == pass_as_answer(question, text) == fraction
+    assert type_at_prompt(question, io.StringIO(f"{text}\n"), monkeypatch) == fraction
+    assert type_at_prompt(question, Terminal(f"{text}\n"), monkeypatch) == REJECTED
+    assert f'"{text}" is ambiguous. {advice}' in capsys.readouterr().out
+
+
+@pytest.mark.slow
+def test_the_wizard_asks_what_a_dot_means(tmp_path):
+    expected = {"2.000": REJECTED, "2.0": 2}
+    assert asyncio.run(type_on_first_screen("budget", expected)) == expected
+    assert asyncio.run(type_in_question("budget", expected, tmp_path)) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "high"),
+    [("2.375", 9999), ("0.500", 9999), ("2.50", 9999), ("2.5000", 9999), ("99.990", 100)],
+)
+def test_a_dot_with_one_meaning_is_a_decimal_mark(text, high):
+    assert parse_amount(text, Number(0, high, whole=False), is_interactive=True) == float(text)
+
+
+@pytest.mark.parametrize("text", ["64G", "64GB", "64gb", "64 g", "64000mb"])
+def test_a_decimal_suffix_is_a_power_of_1000(text):
+    assert parse_amount(text, Number(0, 100, unit="GiB", whole=False)) == pytest.approx(59.6046)
 
 
 def test_the_first_option_has_the_number_one():

@@ -210,13 +210,22 @@ class Dialogue:
     def _read_value(
         self, decision: Decision, options: Sequence[Option], pool: str | None, line: str
     ) -> Any:
-        if not sys.stdin.isatty():  # scripts rely on these two differences from --answer
+        on_terminal = sys.stdin.isatty()
+        if not on_terminal:  # scripts rely on these two differences from --answer
             if decision.optional and line == "none":
                 return None
             if not decision.pool:
                 decision = replace(decision, maximum=None)  # only the design limits a number
         design, numbered = self._session.design, options if _has_numbers(options) else ()
-        return parse_typed_value(decision, line, design, self._catalog, pool, numbered=numbered)
+        return parse_typed_value(
+            decision,
+            line,
+            design,
+            self._catalog,
+            pool,
+            numbered=numbered,
+            is_interactive=on_terminal,
+        )
 
     def _try_apply_answer(
         self, decision: Decision, options: Sequence[Option], pool: str | None, line: str

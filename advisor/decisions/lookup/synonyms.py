@@ -11,6 +11,8 @@ import re
 from collections.abc import Mapping
 from typing import Final
 
+from advisor.text import fold_letters
+
 QUESTION_SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = {
     "environment": ("env",),
     "availability-target": ("availability", "SLO"),
@@ -53,6 +55,16 @@ QUESTION_SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = {
 
 VALUE_SYNONYMS: Final[Mapping[str, Mapping[str, tuple[str, ...]]]] = {
     "environment": {"production": ("prod",), "development": ("dev",)},
+    "region": {
+        "us-east-1": ("Virginia", "N Virginia", "Northern Virginia", "us-east-1 (Virginia)"),
+        "us-west-1": (
+            "California",
+            "N California",
+            "Northern California",
+            "us-west-1 (California)",
+        ),
+        "me-central-1": ("UAE",),
+    },
     "survive-zone-loss": {"true": ("survive an AZ outage",), "false": ("none",)},
     "control-plane": {"true": ("EKS", "managed")},
     "tool": {"cloudformation": ("CFN",), "terraform": ("OpenTofu",), "capa": ("CAPI",)},
@@ -87,5 +99,5 @@ def is_switch_word(word: str) -> bool:
 
 
 def normalize_word(word: str) -> str:
-    """Drop case and separators, so that "Argo CD" equals "argocd". A minus sign stays."""
-    return _SEPARATOR_BESIDE_LETTER.sub("", word.strip().lower())
+    """Drop case, accents and separators, so that "Argo CD" equals "argocd". A minus sign stays."""
+    return _SEPARATOR_BESIDE_LETTER.sub("", fold_letters(word.strip()))

@@ -16,6 +16,7 @@ from advisor.decisions.notation import STRUCTURED_INPUTS, parse_structured_answe
 from advisor.decisions.offers import list_offered_options
 from advisor.decisions.options import list_known_regions
 from advisor.decisions.registry import are_values_equal, find_node_group
+from advisor.decisions.text_answers import normalize_text_answer
 from advisor.errors import AdvisorError, find_misspelled_name
 from advisor.model import paths
 from advisor.model.amounts import NOT_SET_WORDS, InvalidValueError, parse_amount
@@ -29,8 +30,6 @@ _NONE: Final = "none"
 """Unlike the words for "not set", this is an empty list if there are options."""
 _ARCHITECTURES: Final = {"x86_64": "amd64", "arm64": "arm64"}
 _NUMBER: Final = re.compile(r"\d+(\.\d+)?")
-_S3_LOCATIONS: Final = ("state-store", "discovery-store")
-_BUCKET_NAME: Final = re.compile(r"[a-z0-9][a-z0-9.-]+")
 _SHARE: Final = re.compile(r"(\d{1,3})\s*%?\s+(\S.*)")
 _SHARE_SEPARATOR: Final = re.compile(r",(?!\s*\d+ years?\b)")
 """A comma between shares, but not the one in a label such as "Reserved Instances, 1 year"."""
@@ -51,10 +50,12 @@ def parse_typed_value(
     pool: str | None = None,
     *,
     numbered: Sequence[Option] = (),
+    is_interactive: bool = False,
 ) -> Value:
     """Parse a value as the design file writes it or the wizard shows it. A list needs no brackets.
 
     ``numbered`` are the options that a prompt has listed with numbers, which then select them.
+    ``is_interactive`` says that a person types, who can correct an ambiguous number.
 
     Raises ``AdvisorError``, whose hint lists the valid values of a choice.
     """
@@ -62,10 +63,9 @@ def parse_typed_value(
     if _unsets_answer(decision, text):
         return None
     if decision.input is Input.NUMBER:
-        return parse_amount(text, _get_number_kind(decision))
+        return parse_amount(text, _get_number_kind(decision), is_interactive=is_interactive)
     if decision.input is Input.TEXT:
-        is_bucket = decision.id in _S3_LOCATIONS and _BUCKET_NAME.fullmatch(text)
-        return f"s3://{text}" if is_bucket else text
+        return normalize_text_answer(decision.path, text)
     if decision.input is Input.RANGES:
         return parse_cidrs(text)
     if decision.input in STRUCTURED_INPUTS:
@@ -215,7 +215,8 @@ def _is_value_of(option: Option, word: str) -> bool:
 
 def _list_full_names(decision: Decision, option: Option) -> tuple[str, ...]:
     value = format_answer(option.value)
-    names = (value, option.label, option.full_label, *list_value_synonyms(decision.id, value))
+    question = "region" if decision.options_from == "regions" else decision.id
+    names = (value, option.label, option.full_label, *list_value_synonyms(question, value))
     return (*names, f"v{value}") if decision.options_from == "kubernetes-versions" else names
 
 

@@ -120,7 +120,9 @@ class WizardQuestion:
     def parse(self, text: str, design: Design, catalog: Catalog) -> Any:
         """Return the answer that ``text`` stands for. Raises ``AdvisorError``."""
         assert self.decision is not None, "only a decision has a typed answer"
-        return parse_typed_value(self.decision, text, design, catalog, self.pool)
+        return parse_typed_value(
+            self.decision, text, design, catalog, self.pool, is_interactive=True
+        )
 
     @property
     def prompt(self) -> str:

@@ -11,8 +11,10 @@ from textual.widgets import Button, Input, TextArea
 
 from advisor.actions.existing_vpc import fetch_vpcs, parse_vpcs, read_outputs
 from advisor.catalog import Catalog
+from advisor.decisions.lookup.typed_values import normalize_value
 from advisor.formats.vpc.cli_output import CliOutput
 from advisor.formats.vpc.inventory import ExistingVpc
+from advisor.recommend.answers.applying import get_question
 from advisor.tui.screens.dialogs import CANCEL_BINDING, Dialog, FormDialog
 from advisor.tui.threads.background import BackgroundSearch, Finished, Result
 from advisor.tui.widgets.requirement_rows import PathSuggester
@@ -133,7 +135,7 @@ class VpcLookup(FormDialog[Vpcs], VpcSource):
         """Start the lookup."""
         event.stop()
         region, profile = (entry.value.strip() for entry in self.inputs)
-        if region:
+        if region := normalize_value(get_question("region"), region):
             self.start_reading(lambda: fetch_vpcs(region, self._catalog, profile=profile or None))
         else:
             self.show_note("Enter a Region, such as eu-central-1.")

@@ -208,7 +208,7 @@ class NumberField(TextField):
     def _read_amount(self, text: str) -> float | None:
         if self.placeholder and text.lower() in (*NOT_SET_WORDS, "none"):
             return None
-        return parse_amount(text, self._kind)
+        return parse_amount(text, self._kind, is_interactive=True)
 
 
 def is_command_letter(character: str | None) -> bool:

@@ -1,5 +1,6 @@
 """The decisions about a folder's IDs, ignore file, backend and dropped files."""
 
+import re
 import subprocess
 from pathlib import Path
 
@@ -78,6 +79,26 @@ def test_only_the_newest_earlier_ids_are_listed():
 )
 def test_only_missing_patterns_are_added(existing, merged):
     assert add_missing_lines(existing, b"# h\na\nb\n") == merged
+
+
+@pytest.mark.parametrize(
+    ("existing", "ignored"),
+    [
+        (IGNORE_FILE.data, ["network/plan"]),
+        (re.sub(rb"!.*\n", b"", IGNORE_FILE.data), ["network/plan"]),
+        (re.sub(rb"!.*\n", b"", IGNORE_FILE.data).replace(b"\n", b"\r\n"), ["network/plan"]),
+        (b"/plan\n", ["plan/apply.sh", "network/plan"]),
+    ],
+    ids=["new", "earlier", "earlier with CRLF", "the team's own"],
+)
+def test_git_ignores_a_saved_plan_but_no_folder_of_that_name(tmp_path, existing, ignored):
+    merged = add_missing_lines(existing, IGNORE_FILE.data)
+    assert add_missing_lines(merged, IGNORE_FILE.data) == merged
+    (tmp_path / GIT_IGNORE).write_bytes(merged)
+    (tmp_path / "plan").mkdir()
+    subprocess.run(["git", "init", "-q"], cwd=tmp_path, check=True)
+    check = ["git", "check-ignore", "plan/apply.sh", "network/plan"]
+    assert subprocess.check_output(check, cwd=tmp_path, text=True).split() == ignored
 
 
 def test_a_file_name_is_no_wildcard():

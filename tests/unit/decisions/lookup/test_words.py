@@ -20,6 +20,7 @@ from advisor.decisions.lookup.typed_values import (
     parse_typed_value,
 )
 from advisor.decisions.lookup.unmodeled_topics import find_unmodeled_topic
+from advisor.decisions.options import list_known_regions
 from advisor.decisions.route import ROUTE
 from advisor.errors import AdvisorError
 
@@ -46,7 +47,8 @@ def test_synonyms_belong_to_questions_and_values_that_exist():
     assert QUESTION_SYNONYMS.keys() <= questions.keys()
     assert not any(find_unmodeled_topic(s) for each in QUESTION_SYNONYMS.values() for s in each)
     for question, synonyms in VALUE_SYNONYMS.items():
-        assert synonyms.keys() <= {format_answer(o.value) for o in questions[question].options}
+        options = list_known_regions() if question == "region" else questions[question].options
+        assert synonyms.keys() <= {format_answer(o.value) for o in options}
 
 
 def test_every_value_label_and_synonym_gives_its_option():
