@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from typing import Final
 
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.errors import AdvisorError
 from advisor.formats.base import FieldEdit
-from advisor.formats.editing.manual_steps import COUNT, DEPENDENT_FIELDS, AttemptedEdit, ManualStep
+from advisor.formats.editing.manual_steps import DEPENDENT_FIELDS, AttemptedEdit, ManualStep
 from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.splice import NotMergedError
 from advisor.model.changes import Changes
@@ -75,17 +75,11 @@ def list_manual_edits(
     return [place_step(each) for each in attempt.list_manual_steps() if each.path in changes]
 
 
-def list_waiting_fields(
-    manual: Sequence[FieldEdit], changes: Changes, given: Collection[str]
-) -> dict[str, FieldEdit]:
-    """Return the ``manual`` changes and those that depend on them, by path.
-
-    More control plane nodes wait even if they were ``given``, because they belong in the new AZ.
-    """
+def list_waiting_fields(manual: Sequence[FieldEdit], changes: Changes) -> dict[str, FieldEdit]:
+    """Return the ``manual`` changes and those that may depend on them, by path."""
     return {
         path: FieldEdit(path, new, step.where, _UNKNOWN_EFFECT, made=False, obstacle=WAITS)
         for step in manual
         for path, new in changes.items()
-        if path == step.path
-        or (DEPENDENT_FIELDS[step.path].fullmatch(path) and (path == COUNT or path not in given))
+        if path == step.path or DEPENDENT_FIELDS[step.path].fullmatch(path)
     }

@@ -193,7 +193,6 @@ def write_without_manual_changes(
     wanted: Design,
     changes: Changes,
     write: Callable[[Collection[str]], VerifiedEdit],
-    given: Collection[str] = (),
 ) -> VerifiedEdit:
     """Return the edit of ``changes``, with a step in ``field_edits`` for each manual one.
 
@@ -201,7 +200,6 @@ def write_without_manual_changes(
 
     Args:
         write: Makes the changes, apart from those with the paths that it gets.
-        given: The fields that the user has set, which wait for no other change.
 
     Raises:
         ManualChangeError: The editor fails on a manual change.
@@ -211,12 +209,12 @@ def write_without_manual_changes(
     except (NotMergedError, ExportError):
         if not (manual := list_manual_edits(files, wanted, changes, None)):
             raise
-        write(list_waiting_fields(manual, changes, given))  # raises if the cause is another
+        write(list_waiting_fields(manual, changes))  # raises if the cause is another
         raise ManualChangeError.from_edits(manual) from None
     manual = list_manual_edits(files, wanted, changes, edit.after.design, edit.field_edits)
     if not manual:
         return edit
-    waiting = {} if edit.rejections else list_waiting_fields(manual, changes, given)
+    waiting = {} if edit.rejections else list_waiting_fields(manual, changes)
     edit = write(waiting) if waiting else edit
     places = {place.path: place for place in (*edit.field_edits, *waiting.values(), *manual)}
     return replace(edit, field_edits=tuple(places.values()))

@@ -246,7 +246,7 @@ def plan_write_back(
     wanted = revert_fields(wanted, files.design, withheld_paths)
     require_remaining_admin(files.design, wanted)
     changes = list_changed_values(files.design, wanted)
-    edit = _edit_files(files, wanted, design.origin.given, as_export=as_export)
+    edit = _edit_files(files, wanted, as_export=as_export)
     if base_text and not outdated:
         keys = find_overwritten_keys(base_text, files.text, edit.after.text)
         _reject_conflicts(keys, files, overwrite)
@@ -257,9 +257,7 @@ def plan_write_back(
     return WriteBack(edit, source, design, merged, outside, overwritten, wanted, withheld)
 
 
-def _edit_files(
-    files: ClusterFiles, wanted: Design, given: Collection[str], *, as_export: bool
-) -> VerifiedEdit:
+def _edit_files(files: ClusterFiles, wanted: Design, *, as_export: bool) -> VerifiedEdit:
     assert files.imported is not None, "only an import is written back"
     merges_exports = get_reader(files.imported.source).merges_exports
     changes = {change.path: change.new for change in list_changed_values(files.design, wanted)}
@@ -273,7 +271,7 @@ def _edit_files(
         return edit(files, design, renames_groups=not as_export)
 
     try:
-        return write_without_manual_changes(files, wanted, changes, write, given)
+        return write_without_manual_changes(files, wanted, changes, write)
     except ManualChangeError:
         raise
     except NotMergedError as error:

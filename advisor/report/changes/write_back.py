@@ -64,8 +64,18 @@ def describe_refusal(write_back: WriteBack) -> str:
 
 
 def describe_unwritten_changes(changes: Iterable[UnwrittenChange]) -> list[str]:
-    """Describe the manual changes, without those that a manual step includes."""
-    return [describe_unwritten_change(each) for each in changes if each.reason != WAITS]
+    """Describe the manual changes, and name in one sentence those that wait for them."""
+    lines, waiting = [], []
+    for each in changes:
+        if each.reason == WAITS:
+            waiting.append(name_setting(each.change.path))
+        else:
+            lines.append(describe_unwritten_change(each))
+    if waiting:
+        lines.append(
+            f"These changes wait for the manual step: {printable(', '.join(waiting), 400)}."
+        )
+    return lines
 
 
 def describe_unwritten_change(unwritten: UnwrittenChange) -> str:

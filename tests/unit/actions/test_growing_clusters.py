@@ -211,14 +211,12 @@ def test_a_manual_change_leaves_the_file_untouched(text, answers, line, step):
     assert (written.edits, written.edit.rejections) == ((), ())
     assert step in manual.step
     assert line in text.splitlines()[int(manual.where.rpartition("line ")[2]) - 1]
-    assert len(describe_unwritten_changes(written.unwritten)) == 1
 
 
-def test_a_size_that_the_user_gave_does_not_wait():
-    files, size = read_files(IN_OTHER_VPC), "nodes.pools[nodes].max"
-    design = clusters.answer(record_baseline(files.design), **ZONES)
-    written = plan_design(files, paths.replace(design, {size: 8, "origin.given": [size]}))
-    assert list_lines(written, "+") == ["maxSize: 4", "maxSize: 4"]
+def test_what_waits_for_a_manual_step_is_named():
+    step, waiting = describe_unwritten_changes(plan_answers(IN_OTHER_VPC, **ZONES).unwritten)
+    assert "Manual step at cluster.yaml, line" in step
+    assert "Maximum node count (nodes)" in waiting
 
 
 @named_cases(
