@@ -13,7 +13,11 @@ from advisor.model.gaps import Gap, GapKind
 from advisor.model.imported.assumed_fields import Certainty, knowledge
 from advisor.model.vocabulary import NodeAutoscaler, PoolKind
 from advisor.plan.capacity.required_sizes import is_workload_assumed
-from advisor.plan.provisioning import count_imported_nat_gateways, uses_existing_nat_gateway
+from advisor.plan.provisioning import (
+    count_imported_nat_gateways,
+    uses_existing_nat_gateway,
+    uses_single_nat_gateway,
+)
 
 _ENGINE_PATH: Final = "autoscaling.engine"
 _DISCOVERY_TAG: Final = "karpenter.sh/discovery"
@@ -59,12 +63,12 @@ def _iter_unpriced(design: Design) -> Iterator[Gap]:
             omits_cost=True,
         )
     elif uses_existing_nat_gateway(design) and not count_imported_nat_gateways(design):
-        yield Gap(
-            GapKind.CHARGE,
-            "existing NAT gateways",
-            "they are defined outside the cluster and may be shared",
-            omits_cost=True,
-        )
+        # Totals are compared only if they omit the same subjects, and one gateway costs less.
+        subject, verb = "existing NAT gateways", "they are"
+        if uses_single_nat_gateway(design):
+            subject, verb = "the existing NAT gateway", "it is"
+        reason = f"{verb} defined outside the cluster and may be shared"
+        yield Gap(GapKind.CHARGE, subject, reason, omits_cost=True)
 
 
 def _iter_missing_nodes(design: Design) -> Iterator[Gap]:

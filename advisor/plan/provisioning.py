@@ -11,7 +11,7 @@ from typing import Final
 
 from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import is_assumed
-from advisor.model.queries.existing_egress import resolve_nat_mode
+from advisor.model.queries.existing_egress import list_fixed_subnets, resolve_nat_mode
 from advisor.model.queries.node_platforms import uses_karpenter
 from advisor.model.sections.infrastructure import WITHOUT_NAT, Etcd, EtcdCluster, NodePool
 from advisor.model.vocabulary import (
@@ -358,6 +358,20 @@ def _list_zones_needing_nat(design: Design) -> tuple[str, ...]:
     private = network.node_subnets == NodeSubnets.PRIVATE
     made = {s.zone for s in planned if s.id is None and (s.role != SubnetRole.PUBLIC) == private}
     return tuple(zone for zone in zones_in_use(design) if zone in made)
+
+
+def has_unmanaged_routes(design: Design) -> bool:
+    """Return whether the nodes' subnets and routes are defined outside the cluster's files."""
+    if design.provisioner.tool == Tool.KUBEADM or list_fixed_subnets(design):
+        return True
+    # Files that declare NAT gateways in an existing VPC also declare their routes.
+    if not vpc_exists(design) or (
+        design.network.nat.imported_gateways and not design.origin.running
+    ):
+        return False
+    return is_assumed(design.origin.assumed, "network.subnets") or not _list_zones_needing_nat(
+        design
+    )
 
 
 def uses_guardduty_agent(design: Design) -> bool:

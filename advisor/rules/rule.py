@@ -44,6 +44,7 @@ class Platform(StrEnum):
 
 
 ANY = "any"
+EXISTING_SUBNETS = "existing-subnets"
 
 
 def determine_platform(tool: str, managed: bool) -> Platform:
@@ -144,8 +145,14 @@ class Rule:
         """Return whether the rule applies to ``platform``."""
         return ANY in self.applies_to or platform in self.applies_to
 
-    def remedy_for(self, tool: str, platform: Platform) -> str:
-        """Return the most specific remediation for this tool and platform."""
+    def remedy_for(self, tool: str, platform: Platform, *, routes_are_fixed: bool = False) -> str:
+        """Return the most specific remediation for this tool and platform.
+
+        ``routes_are_fixed`` says that the cluster's files do not manage the nodes' subnets.
+        """
+        for key in (f"{tool}-{EXISTING_SUBNETS}", EXISTING_SUBNETS) if routes_are_fixed else ():
+            if key in self.remedy:
+                return self.remedy[key]
         # kubeadm and kube-aws share a platform with Cluster API, but none of its resources.
         is_other_tool = platform is Platform.CAPA and tool != Platform.CAPA
         # The remedies for CloudFormation name EKS resources, which a self-managed stack lacks.

@@ -52,7 +52,7 @@ MAX_TITLE = 80
 MAX_ITEMS = 50
 REMEDY_KEYS = frozenset(
     {ANY, "kops", "eks", "capa", "eksctl", "cloudformation", "terraform", "kubeadm", "karpenter",
-     "eks-module", "managed-node-group"}
+     "eks-module", "managed-node-group", "existing-subnets", "kops-existing-subnets"}
 )  # fmt: skip
 APPLIES_TO = (ANY, *Platform)
 REQUIRED = ("id", "title", "severity", "area", "applies_to", "since", "when", "message", "why",

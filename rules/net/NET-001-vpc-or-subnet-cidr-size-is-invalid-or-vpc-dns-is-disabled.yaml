@@ -33,6 +33,9 @@ remedy:
   cloudformation: >-
     Set `EnableDnsHostnames: true` and `EnableDnsSupport: true` on the VPC, and use CIDRs between
     /16 and /28. For more addresses, add an `AWS::EC2::VPCCidrBlock`.
+  existing-subnets: >-
+    Use subnets between /16 and /28. On EKS, also enable DNS hostnames and DNS resolution on the
+    VPC. These files do not manage the VPC. Make the change where the VPC is defined.
   any: >-
     Use CIDRs between /16 and /28. For more addresses, add secondary CIDRs (up to five in total by
     default). On EKS, also enable DNS hostnames and DNS resolution (design:

@@ -15,8 +15,7 @@ message: >-
   One NAT gateway{plan.shared_nat_gateways[0].name.startsWith("nat-") ? " (" +
   plan.shared_nat_gateways[0].name + ")" : ""} handles egress for
   {plan.shared_nat_gateways[0].zone_count} Availability Zones, so an outage of its AZ cuts off all
-  of them.{plan.egress_is_fixed ? " The subnets exist, so change their route tables in the VPC." :
-  ""}{plan.shared_nat_gateways[0].zone == "" ? "" :
+  of them.{plan.shared_nat_gateways[0].zone == "" ? "" :
   " Simulate this with `whatif --scenario nat-gateway`."}
 why: >-
   A single NAT gateway is the eksctl default. If its AZ fails, nodes in the other AZs cannot pull
@@ -31,6 +30,14 @@ remedy:
     Create one `aws_nat_gateway` and one private route table per AZ. With the
     terraform-aws-modules/vpc module, set `single_nat_gateway = false` and `one_nat_gateway_per_az =
     true`.
+  existing-subnets: >-
+    Create a NAT gateway in a public subnet of each AZ, and route each private subnet to the gateway
+    in its own AZ. These files do not manage the VPC. Make the change where the VPC is defined.
+  kops-existing-subnets: >-
+    Create a NAT gateway in a public subnet of each AZ, and route each private subnet to the gateway
+    in its own AZ. These files do not manage the VPC. Make the change where the VPC is defined, and
+    then set each subnet's `egress` to its gateway. For a subnet with an `id`, kops creates no
+    gateway and changes no route.
   any: >-
     Use one NAT gateway per AZ (design: `network.nat.mode: per-zone`). A single gateway is
     acceptable for development.
@@ -47,6 +54,9 @@ sources:
   - ref: "kubernetes/kops#1368"
     url: https://github.com/kubernetes/kops/issues/1368
     seen: 2026-08
+  - ref: kops, pkg/model/awsmodel/network.go
+    url: https://github.com/kubernetes/kops/blob/master/pkg/model/awsmodel/network.go
+    seen: 2027-01
 incident: >-
   Datadog: 10 Ways to Shoot Yourself in the Foot with Kubernetes, #9 Will Surprise You (KubeCon
   Barcelona 2019)

@@ -30,7 +30,8 @@ remedy:
     Add an `aws_vpc_endpoint` for S3 with `vpc_endpoint_type = "Gateway"` on the private route
     tables. It is free.
   any: >-
-    Add an S3 gateway endpoint, which is free (design: add `s3` to `network.endpoints`).
+    Add an S3 gateway endpoint, which is free (design: add `s3` to `network.endpoints`). With
+    `network.endpoints_exist: true`, first create it where the VPC is defined.
 decision: network.endpoints
 fix:
   network.endpoints: '{= design.network.endpoints + ["s3"]}'

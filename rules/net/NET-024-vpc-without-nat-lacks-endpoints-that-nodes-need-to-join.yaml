@@ -24,7 +24,7 @@ remedy:
     existing VPC. Compare their cost with that of NAT gateways.
   any: >-
     Add the missing VPC endpoints (design: `network.endpoints`). Compare their cost with that of NAT
-    gateways.
+    gateways. With `network.endpoints_exist: true`, first create them where the VPC is defined.
 decision: network.endpoints
 fix:
   network.endpoints: >-

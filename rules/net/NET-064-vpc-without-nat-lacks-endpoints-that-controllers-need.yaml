@@ -23,7 +23,8 @@ remedy:
     `privateCluster.additionalEndpointServices` accepts only `autoscaling`, `cloudformation` and
     `logs`.
   any: >-
-    Add a VPC endpoint for each AWS service named in the finding (design: `network.endpoints`).
+    Add a VPC endpoint for each AWS service named in the finding (design: `network.endpoints`). With
+    `network.endpoints_exist: true`, first create them where the VPC is defined.
 decision: network.endpoints
 fix:
   network.endpoints: "{= design.network.endpoints + plan.missing_endpoints}"

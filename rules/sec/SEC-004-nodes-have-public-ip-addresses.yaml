@@ -20,8 +20,9 @@ remedy:
     List private subnets with NAT or VPC endpoints in the node group's `subnet_ids`, and do not set
     `associate_public_ip_address`. Use Session Manager instead of SSH.
   eksctl: >-
-    Set `privateNetworking: true` on the node groups, which requires replacing them. Use Session
-    Manager instead of SSH.
+    Set `privateNetworking: true` on the node groups, which requires replacing them. In an existing
+    VPC, first list private subnets that have egress in `vpc.subnets.private`. Use Session Manager
+    instead of SSH.
   any: >-
     Move the nodes to private subnets with NAT or VPC endpoints (design: `network.node_subnets:
     private`, `nodes.pools[].public_ip: false`). Use Session Manager instead of SSH.

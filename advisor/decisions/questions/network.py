@@ -118,6 +118,7 @@ def _follow_pod_subnet_range(design: Design, cidr: Value, _: NodePool | None) ->
     return {"network.custom_networking": bool(cidr or design.network.pod_subnets)}
 
 
+_NO_SHARED_GATEWAY: Final = {"network.nat.gateway_id": None}
 _EGRESS_DECISIONS: Final = (
     Decision(
         id="node-subnets",
@@ -165,10 +166,10 @@ _EGRESS_DECISIONS: Final = (
         ),
         source="NET-021; eksctl-io/eksctl#392; kubernetes/kops#1368; k8s.af Datadog",
         options=(
-            Option("per-zone", "One NAT gateway per AZ"),
+            Option("per-zone", "One NAT gateway per AZ", also=_NO_SHARED_GATEWAY),
             Option("single", "Single NAT gateway"),
-            Option("regional", "Regional NAT gateway"),
-            Option("external", "Existing egress route"),
+            Option("regional", "Regional NAT gateway", also=_NO_SHARED_GATEWAY),
+            Option("external", "Existing egress route", also=_NO_SHARED_GATEWAY),
             Option("none", "No internet egress", also=build_no_nat_patch),
         ),
     ),

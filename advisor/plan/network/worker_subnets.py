@@ -27,6 +27,7 @@ from advisor.plan.layout import cache_per_design, deduplicate, pool_zones
 from advisor.plan.network.endpoints import can_join_without_nat
 from advisor.plan.provisioning import (
     get_effective_nat_mode,
+    has_unmanaged_routes,
     nat_zones,
     uses_existing_nat_gateway,
     uses_single_nat_gateway,
@@ -230,7 +231,7 @@ def _are_nodes_known_private(design: Design) -> bool:
 def build_egress_path_facts(design: Design, _: Catalog) -> dict[str, Any]:
     """Return the rule facts about the egress of the worker subnets."""
     facts: dict[str, Any] = {
-        "egress_is_fixed": bool(list_fixed_subnets(design)),
+        "egress_is_fixed": has_unmanaged_routes(design),
         "nodes_known_private": _are_nodes_known_private(design),
     }
     if find_unknown_egress_field(design):

@@ -32,7 +32,9 @@ TOOL_LABELS: Final[dict[str, str]] = {
     "cloudformation": "CloudFormation",
     "eks": "EKS",
     "eks-module": "Terraform EKS module",
+    "existing-subnets": "Existing subnets",
     "karpenter": "Karpenter",
+    "kops-existing-subnets": "kops with existing subnets",
     "managed-node-group": "Managed node groups",
     "terraform": "Terraform",
 }

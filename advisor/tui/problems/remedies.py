@@ -9,7 +9,7 @@ from advisor.actions.loading.remedies import names_design_field
 from advisor.actions.problems import Problem
 from advisor.model.design import Design, is_imported
 from advisor.rules import Finding, RuleBook
-from advisor.rules.rule import ANY
+from advisor.rules.rule import ANY, EXISTING_SUBNETS
 
 
 def use_design_remedies(
@@ -24,7 +24,9 @@ def use_design_remedies(
     def adapt(finding: Finding) -> Finding:
         texts = remedies.get(finding.rule, {})
         general = next((texts[key] for key in keys if key in texts), "")
-        is_better = finding.remedy in texts.values() and names_design_field(general)
+        # No answer changes the routes of existing subnets.
+        usual = (text for key, text in texts.items() if not key.endswith(EXISTING_SUBNETS))
+        is_better = finding.remedy in usual and names_design_field(general)
         return replace(finding, remedy=general) if is_better else finding
 
     return [replace(each, findings=tuple(map(adapt, each.findings))) for each in problems]
