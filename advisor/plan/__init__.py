@@ -30,6 +30,7 @@ from advisor.plan.network.worker_subnets import (
 from advisor.plan.placement.shape_facts import build_manifest_facts, build_placement_facts
 from advisor.plan.placement.spot_exposure import build_spot_exposure_facts
 from advisor.plan.placement.storage_needs import build_local_volume_facts
+from advisor.plan.placement.volume_zones import build_volume_zone_facts
 from advisor.plan.regions.failover import build_failover_facts
 from advisor.plan.regions.other_regions import plan_all_regions, plan_backup_copies
 from advisor.plan.resources import InstanceSize, Resource, ResourceKind, ResourceRole, Resources
@@ -128,6 +129,7 @@ FACTS: Final[tuple[Callable[[Design, Catalog], Mapping[str, Any]], ...]] = (
     build_manifest_facts,
     build_spot_exposure_facts,
     build_local_volume_facts,
+    build_volume_zone_facts,
     build_ingress_facts,
     build_failover_facts,
     _build_nat_facts,

@@ -125,6 +125,8 @@ FACT_DEPENDENCIES: Final[Mapping[str, str]] = {
     "plan.spot_groups_with_jobs": f"{_PODS_ON_SPOT} goals.environment",
     "plan.local_volume_hosts": "nodes.pools[].instance_store",
     "plan.pools_over_zones": f"{_ZONES} nodes.pools[].group_per_zone",
+    "plan.groups_that_strand_volumes": f"{_ZONES} nodes.pools[].group_per_zone "
+    "nodes.pools[].desired nodes.pools[].hosts_zonal_volumes",
     "plan.pools_blocking_karpenter": "autoscaling.engine autoscaling.karpenter.runs_on "
     "nodes.pools[].kind nodes.pools[].os nodes.pools[].image_family nodes.pools[].min "
     "nodes.pools[].desired nodes.pools[].taints",

@@ -272,6 +272,8 @@ PLAN_FACTS = _declare_facts(
     ("local_volume_hosts[][]", _STRING, ""),
     ("pools_over_zones", _LIST, "names of node groups with a multi-AZ Auto Scaling group"),
     ("pools_over_zones[]", _STRING, ""),
+    ("groups_that_strand_volumes", _LIST, "node groups with EBS volumes and fewer nodes than AZs"),
+    ("groups_that_strand_volumes[]", _STRING, ""),
     ("spot_groups_with_databases", _LIST, "node groups whose Spot nodes can run databases"),
     ("spot_groups_with_databases[]", _STRING, ""),
     ("spot_groups_with_jobs", _LIST, "node groups whose Spot nodes can run jobs that must finish"),

@@ -17,6 +17,7 @@ from advisor.scenarios.failure import (
     STS,
     Failure,
     GroupLoss,
+    explain_stranded_volumes,
 )
 from advisor.scenarios.outcomes import Impact, Outcome, ServiceHealth, report_unknown
 from advisor.scenarios.unprotected import explain_unprotected
@@ -132,7 +133,12 @@ def _check_pods(
 
 def _find_volume_blocker(application: ApplicationModel, situation: Situation) -> str:
     stuck = application.zonal_volume and application.replicas == application.quorum
-    return "the EC2 API" if stuck and EC2_API in situation.failure.names else ""
+    if not stuck:
+        return ""
+    cluster, failure = situation.cluster, situation.failure
+    losses = (situation.losses[index] for index in cluster.workers.list_hosts(application))
+    lacks_api = EC2_API in failure.names
+    return "the EC2 API" if lacks_api else explain_stranded_volumes(cluster, failure, losses)
 
 
 def _report_outage(

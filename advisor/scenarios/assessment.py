@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from advisor.model.vocabulary import ZoneLossCapacity
+from advisor.plan.nodes.zone_capacity import is_autoscaled
 from advisor.plan.placement.autoscaling import SettledCluster
 from advisor.plan.placement.simulation import Method
 from advisor.plan.regions.failover import plan_failover
@@ -24,6 +25,7 @@ from advisor.scenarios.failure import (
     Failure,
     GroupLoss,
     apply_failure,
+    explain_stranded_volumes,
 )
 from advisor.scenarios.network_health import check_egress, check_ingress
 from advisor.scenarios.outcomes import (
@@ -41,6 +43,7 @@ from advisor.scenarios.outcomes import (
 from advisor.scenarios.region_failover import assess_failover
 from advisor.scenarios.rescheduling import NodeLoss, Rescheduling, StrandedWorkload, reschedule
 from advisor.scenarios.unprotected import explain_stranded
+from advisor.scheduling import is_eligible
 
 _SMALL_CLUSTER: Final = 50
 """The largest cluster in which Kubernetes stops evictions from a mostly unhealthy AZ."""
@@ -301,14 +304,21 @@ def _describe_stranded(
     if workload.by_design:
         impact = Impact(Outcome.UNAFFECTED, "other replicas take over")
         return ServiceHealth(pending.name, impact, detail)
-    if workload.until_new_nodes:
+    shape = pending.pods.shape
+    usable = {template.group for template in pods.templates if is_eligible(shape, template)}
+    hosts = [loss for loss in situation.losses if loss.group.pool.name in usable]
+    awaited = shape.ebs_volumes and explain_stranded_volumes(cluster, situation.failure, hosts)
+    if workload.until_new_nodes and awaited:
+        detail += f"; recovery requires {awaited}"
+    elif workload.until_new_nodes:
         seconds = measure_new_node_seconds(cluster, situation.failure.zones)
-        detail += "; the autoscaler can add nodes"
+        grows = any(is_autoscaled(loss.group.pool, cluster.design) for loss in hosts)
+        detail += "; the autoscaler can add nodes" if grows else "; the lost nodes are replaced"
         if pending.running or not is_service:
             impact = Impact(Outcome.UNAFFECTED, "new nodes take the Pending pods", seconds)
             return ServiceHealth(pending.name, impact, detail)
         impact = Impact(Outcome.DOWN, f"{pending.name} has no pod until new nodes start", seconds)
-        return ServiceHealth(pending.name, impact, detail, pending.pods.shape.replicas == 1)
+        return ServiceHealth(pending.name, impact, detail, shape.replicas == 1)
     outcome = Outcome.DEGRADED if workload.available else Outcome.DOWN
     unprotected = explain_stranded(pending) if situation.failure.zones else None
     cause = f"pods of {pending.name} stay Pending"

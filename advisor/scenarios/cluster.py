@@ -23,6 +23,7 @@ from advisor.plan.network.worker_subnets import (
     list_worker_subnets,
 )
 from advisor.plan.nodes.zone_capacity import get_zone_loss_capacity, loses_autoscaler
+from advisor.plan.placement.volume_zones import list_groups_that_strand_volumes
 from advisor.plan.pods.applications import ApplicationModel, list_applications
 from advisor.plan.provisioning import (
     get_api_load_balancer_kind,
@@ -84,6 +85,11 @@ class RunningCluster:
         plane = [*control_plane_zones(design), *etcd_zones(design)]
         egress = [gateway.zone for gateway in self.nat_routes.values() if gateway.zone]
         return deduplicate([*design.placement.zones, *plane, *self.worker_zones, *egress])
+
+    @cached_property
+    def groups_that_strand_volumes(self) -> list[str]:
+        """The node groups whose next node can start in another AZ than a pod's volume."""
+        return list_groups_that_strand_volumes(self.design, self.catalog)
 
     @cached_property
     def worker_zones(self) -> tuple[str, ...]:

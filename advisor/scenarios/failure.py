@@ -94,6 +94,17 @@ class GroupLoss(NamedTuple):
         return sum(self.left.values())
 
 
+def explain_stranded_volumes(
+    cluster: RunningCluster, failure: Failure, losses: Iterable[GroupLoss]
+) -> str:
+    """Return what the volumes of lost nodes may wait for although their AZ works; "" if nothing."""
+    exposed = cluster.groups_that_strand_volumes
+    hit = [loss.group.pool.name for loss in losses if loss.lost and loss.group.pool.name in exposed]
+    if failure.zones or not hit:
+        return ""
+    return f"a node in the AZ of the volume ({hit[0]} can start its new node in another)"
+
+
 def apply_failure(
     cluster: RunningCluster, failure: Failure, *, nodes_can_join: bool
 ) -> tuple[GroupLoss, ...]:

@@ -13,7 +13,14 @@ from advisor.plan.traffic.replication import list_additional_cluster_regions
 from advisor.scenarios.assessment import Assessment
 from advisor.scenarios.autoscaler_limits import measure_new_node_seconds
 from advisor.scenarios.cluster import RunningCluster
-from advisor.scenarios.failure import ELB_API, LAUNCHES, PUBLIC_REGISTRIES, REGISTRIES, STS
+from advisor.scenarios.failure import (
+    ELB_API,
+    LAUNCHES,
+    PUBLIC_REGISTRIES,
+    REGISTRIES,
+    STS,
+    explain_stranded_volumes,
+)
 from advisor.topology import FailureGraph
 
 
@@ -39,6 +46,7 @@ def iter_recovery_mechanisms(
         "heal:targets": scenario.pod_start_seconds / 60,
     }
     silent = assessment.eviction_blocker
+    stranded = explain_stranded_volumes(cluster, failure, assessment.losses)
     relaunched = [
         pool
         for pool in _find_multi_az_pools(design, works)
@@ -60,6 +68,8 @@ def iter_recovery_mechanisms(
                 missing = ["recovery of the failed AZ"]
         if not missing and silent and name in ("heal:pods", "heal:volumes", "heal:nodes"):
             missing = [silent]
+        if not missing and name == "heal:volumes" and stranded:
+            missing = [stranded]
         if not missing and name == "heal:nodes" and failure.stopped_autoscaler:
             missing = ["fewer unready nodes (delete the Node objects of the failed AZ)"]
         if not missing and name == "heal:pods" and _only_tainted_nodes_remain(design, graph, works):
