@@ -21,6 +21,7 @@ from advisor.formats.coverage import (
 from advisor.formats.exporting.draft import can_join_self_managed_cluster, has_private_nodes
 from advisor.formats.exporting.instance_store import assess_instance_store
 from advisor.formats.exporting.mesh_coverage import assess_istio_setting, assess_mesh
+from advisor.formats.exporting.storage_coverage import build_missing_storage_coverage
 from advisor.formats.exporting.user_access import build_manual_access_coverage
 from advisor.model.design import Design
 from advisor.model.queries.protections import list_encrypted_log_groups
@@ -235,6 +236,7 @@ def operations_coverage() -> CoverageTable:
     """Return coverage for the add-ons and operational settings applied after provisioning."""
     return {
         **build_manual_access_coverage(),
+        **build_missing_storage_coverage(),
         "workload.hours_per_week": _report_running_hours,
         "nodes.pools[].instance_categories": _report_instance_categories,
         "nodes.pools[].placeholder_pods": _report_placeholder_pods,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, Final
 
 from advisor.catalog import Catalog
 from advisor.model.design import Design, is_imported
@@ -17,11 +17,14 @@ from advisor.model.vocabulary import InstanceStore, NodeVolume
 from advisor.plan.capacity.node_templates import build_node_templates
 from advisor.scheduling import NodeTemplate, PodSet, count_pods_per_node
 
+DURABLE_STORAGE: Final = "durable storage"
+"""The one need without which the pods still run."""
+
 
 def list_storage_needs(
     pods: PodSet, templates: Sequence[NodeTemplate], design: Design
 ) -> list[OpenNeed]:
-    """Return the storage without which the pods get a node, but do not work."""
+    """Return the storage without which the pods get a node, but do not work or lose their data."""
     needs = [*_iter_volume_needs(pods.shape, design), *_iter_disk_needs(pods, templates, design)]
     return [replace(need, workloads=(pods.shape.name,)) for need in needs]
 
@@ -31,21 +34,18 @@ def _iter_volume_needs(shape: PodShape, design: Design) -> Iterator[OpenNeed]:
         owner = "node" if shape.data_on_node is NodeVolume.HOST_PATH else "pod or node"
         yield OpenNeed(
             OpenNeedKind.UNMET,
-            "durable storage",
+            DURABLE_STORAGE,
             cause=f"the data in {shape.data_on_node} volumes is lost with their {owner}",
             remedy="Use a PersistentVolumeClaim on EBS, unless the data can be rebuilt.",
         )
-    # The checks of the objects tell whether an imported cluster has the EFS CSI driver.
-    may_have_efs = design.storage.efs or is_imported(design)
-    for name in shape.undefined_storage_classes:
-        if name != design.storage.default_class and not (may_have_efs and "efs" in name):
-            yield OpenNeed(
-                OpenNeedKind.NOT_MODELED,
-                f'the volumes of StorageClass "{name}"',
-                cause="neither the manifests nor the design define it",
-                remedy="Add it with --load. Until then, volumes that are not shared count as EBS.",
-            )
-    for name in shape.other_provisioners:
+    for name in list_missing_classes(shape, design):
+        yield OpenNeed(
+            OpenNeedKind.NOT_MODELED,
+            f'the volumes of StorageClass "{name}"',
+            cause="neither the manifests nor the design define it",
+            remedy="Add it with --load. Until then, volumes that are not shared count as EBS.",
+        )
+    for name in list_missing_provisioners(shape, design):
         if name in LOCAL_PROVISIONERS:
             yield OpenNeed(
                 OpenNeedKind.NOT_MODELED,
@@ -57,13 +57,30 @@ def _iter_volume_needs(shape: PodShape, design: Design) -> Iterator[OpenNeed]:
                     "erases its volumes."
                 ),
             )
-        elif name != EFS_PROVISIONER or not may_have_efs:
+        else:
             yield OpenNeed(
                 OpenNeedKind.NOT_MODELED,
                 f"the volumes of {name}",
                 cause="the design does not install that provisioner",
                 remedy="Install it, and add its cost. Volumes that are not shared count as EBS.",
             )
+
+
+def list_missing_classes(shape: PodShape, design: Design) -> list[str]:
+    """Return the StorageClasses of the pods that neither the manifests nor the design define."""
+    names = (n for n in shape.undefined_storage_classes if n != design.storage.default_class)
+    return [name for name in names if not ("efs" in name and _may_have_efs(design))]
+
+
+def list_missing_provisioners(shape: PodShape, design: Design) -> list[str]:
+    """Return the provisioners of the pods' volumes that the design does not install."""
+    names = shape.other_provisioners
+    return [name for name in names if not (name == EFS_PROVISIONER and _may_have_efs(design))]
+
+
+def _may_have_efs(design: Design) -> bool:
+    # The checks of the objects tell whether an imported cluster has the EFS CSI driver.
+    return design.storage.efs or is_imported(design)
 
 
 def _iter_disk_needs(

@@ -7,6 +7,9 @@ import pytest
 import yaml
 
 from advisor import api
+from advisor.formats.coverage import State, assess
+from advisor.formats.exporting.folder import list_files_with_readme
+from advisor.formats.exporting.storage_coverage import build_missing_storage_coverage
 from advisor.formats.workloads.collector import ObjectCollector
 from advisor.formats.workloads.totals import compute_totals
 from advisor.model import paths
@@ -165,6 +168,33 @@ def test_missing_storage_is_an_open_need_and_no_pass(pods, pools, changes, text)
     is_unmet = bool(text and pools)
     assert ("Not met: " in shown, "Not modeled: " in shown) == (is_unmet, bool(text and not pools))
     assert len(verdict_data(verdict)["unmodeled"]) == bool(text)
+
+
+@pytest.mark.parametrize("volume", ["emptyDir", "hostPath"])
+def test_pods_run_without_durable_storage(volume):
+    verdict = simulate_design(build(app(data_on_node=volume)), CATALOG, peak=False)
+    shown = " ".join(format_verdict(verdict, Screen(width=500)))
+    assert "all pods run" in shown
+    assert "Not met: durable storage (app)" in shown
+
+
+def test_one_manual_step_names_all_missing_storage():
+    other = app(undefined_storage_classes=["fast", "slow"]).model_copy(update={"name": "other"})
+    design = load("eks-standard", FAST, other, TOPOLVM.model_copy(update={"name": "db"}))
+    coverage = assess(design, build_missing_storage_coverage())
+    assert [each.note for each in coverage if each.state is State.NOT_EXPRESSIBLE] == [
+        "create the StorageClasses fast and slow, or the pods of app, other stay Pending",
+        "install the provisioner topolvm.io, or the pods of db stay Pending",
+    ]
+
+
+@pytest.mark.slow
+@pytest.mark.long(except_first=True)
+@pytest.mark.parametrize("target", ["kops", "eksctl", "cloudformation", "terraform", "capa"])
+def test_every_readme_names_a_missing_storage_class(target):
+    design = load("ha-kops" if target == "kops" else "eks-standard", FAST)
+    readme = list_files_with_readme(api.export(api.load(design), target).export)[-1]
+    assert "Create the StorageClass fast, or the pods of app stay Pending" in readme.text
 
 
 def test_pods_without_any_node_need_no_disk_setup():
