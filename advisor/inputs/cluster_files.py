@@ -82,7 +82,9 @@ def group_named_files(files: Sequence[InputFile]) -> Iterator[tuple[InputFile, .
 
 def _is_rendered(name: str, names_in_folder: Collection[str]) -> bool:
     """Whether the file is a template whose result is beside it."""
-    return name.endswith(TEMPLATE_SUFFIXES) and _TEMPLATE_SUFFIX.sub("", name) in names_in_folder
+    # By itself, a file that ends in .template is a CloudFormation template, and is read.
+    is_template = name.endswith((*TEMPLATE_SUFFIXES, ".yaml.template", ".yml.template"))
+    return is_template and _TEMPLATE_SUFFIX.sub("", name) in names_in_folder
 
 
 def _list_fragments(

@@ -65,6 +65,8 @@ def test_file_names_the_next_step(expected, files, run, tmp_path):
         ["a.yaml.envsubst"],
         ["a.yaml", "a.yaml.tpl"],
         ["a.yaml", "a.yaml-template"],
+        ["a.yaml", "a.yaml.template"],
+        ["a.yaml.template"],
     ],
 )
 def test_template_of_only_values_is_one_cluster(names, run, tmp_path):

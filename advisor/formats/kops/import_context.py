@@ -143,8 +143,8 @@ def _select_single_aws_cluster(views: Sequence[DocumentView]) -> DocumentView:
         raise LocatedDocumentError(
             (*clusters[1].place, "kind"),
             "the input contains more than one Cluster",
-            "check, cost and availability accept multiple clusters. For other commands, pass a "
-            "file with one: kops get --name NAME -o yaml > cluster.yaml",
+            "Pass only the files of one Cluster. Clusters with the same name, or in one List, "
+            "cannot be told apart.",
         )
     cluster = clusters[0]
     provider = cluster.get("spec", "cloudProvider")

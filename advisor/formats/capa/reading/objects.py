@@ -182,8 +182,8 @@ def collect_cluster_objects(documents: Sequence[Tree]) -> ClusterApiObjects:
         raise LocatedDocumentError(
             (found[1][0], "kind"),
             f"found more than one Cluster: {printable(found[0][1])} and {printable(found[1][1])}",
-            "Only check, cost and availability accept several clusters. For other commands, pass "
-            "a file with one Cluster.",
+            "Pass only the files of one Cluster. Clusters with the same name, or in one List, "
+            "cannot be told apart.",
         )
     if not found:
         _raise_no_cluster_error(documents)
