@@ -12,7 +12,7 @@ from advisor.decisions.wording.field_titles import generalize_path, name_field
 from advisor.model.text import printable
 from advisor.plan.nodes.node_groups import place_desired_nodes
 from advisor.report.search.savings import name_leading_scenario, summarize_risk
-from advisor.report.wording.outages import name_damage, name_outage
+from advisor.report.wording.outages import name_damage, name_event, name_outage
 from advisor.report.wording.scenarios import name_failure
 from advisor.savings import SavingKind
 from advisor.scenarios import Outcome
@@ -21,6 +21,7 @@ from advisor.text import (
     format_dollar_change,
     format_dollars,
     format_whole_dollars,
+    join_words,
     lowercase_first,
 )
 
@@ -157,16 +158,34 @@ def describe_causes(problem: Problem) -> Iterator[str]:
         for finding in problem.findings:
             is_in_row = finding.message == name_problem(problem)[:_UNCLIPPED_TITLE_LENGTH]
             yield printable(finding.why if is_in_row else finding.message, _MAX_TEXT_LENGTH)
+    repeats = [each for each in problem.outages[1:] if _repeats(each, problem.outages[0])]
     for position, outage in enumerate(problem.outages):
+        if outage in repeats:
+            continue
         if problem.failure and problem.findings and not position and not outage.is_required:
             continue  # the title and the finding have said it
         cause = printable(outage.failure.impact.cause, _MAX_TEXT_LENGTH)
         note = " This misses a requirement." if outage.is_required else ""
         yield f"{_name_outage(outage)}, because {cause}.{note}"
+    if repeats:
+        yield f"The same follows from {join_words([_name_event(each) for each in repeats])}."
     if problem.outages and not problem.findings and problem.outages[0].is_accepted:
         yield "Your requirements accept this."
     if problem.saving is not None:
         yield f"The change saves {format_whole_dollars(problem.saving.whole_dollars)}/month."
+
+
+def _repeats(outage: Outage, first: Outage) -> bool:
+    """Return whether ``outage`` does the damage of the first one, and misses no requirement."""
+    own, known = (name_damage(each.failure.workloads, each.failure.api) for each in (outage, first))
+    return own == known and not outage.is_required
+
+
+def _name_event(outage: Outage) -> str:
+    failure = outage.failure
+    if failure.scenario:
+        return name_event(failure.scenario.scenario.id)
+    return f"losing the {printable(_continue_sentence(failure.lost[0].title))}"
 
 
 def describe_exceeded_budget(problem: Problem) -> str:

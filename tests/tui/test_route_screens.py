@@ -10,7 +10,7 @@ from advisor.decisions.decision import get_platform_key
 from advisor.inputs import open_design
 from advisor.model import paths
 from advisor.recommend.answers.estimates import mark_default_estimates
-from advisor.tui.questions.field_lookup import find_finding_field
+from advisor.tui.finding_fields import find_finding_field
 from advisor.tui.questions.question import AnswerStatus, QuestionKind
 from advisor.tui.questions.route_screens import find_screen
 from advisor.tui.widgets.question_pane import QuestionPane

@@ -19,8 +19,9 @@ from advisor.report.wording.repairs import describe_unapplied
 from advisor.rules import Finding
 from advisor.scenarios import ScenarioResult
 from advisor.text import format_count
+from advisor.tui.finding_fields import find_finding_field
 from advisor.tui.problems.rule_text import render_rule_text
-from advisor.tui.questions.field_lookup import find_finding_field, locate_question
+from advisor.tui.questions.field_lookup import locate_question
 from advisor.tui.rendering.problem_marks import PROBLEM_SYMBOLS
 from advisor.tui.rendering.theme import MUTED, SUCCESS, WAIVED, WARNING
 

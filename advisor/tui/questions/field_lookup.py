@@ -7,29 +7,14 @@ from typing import Final, NamedTuple
 
 from advisor import decisions
 from advisor.decisions import Step
-from advisor.decisions.patches.placeholders import list_example_bucket_paths
 from advisor.decisions.route import POOLS
 from advisor.model.design import Design
-from advisor.rules import Finding, State
 from advisor.session import EditedQuestion
+from advisor.tui.finding_fields import SET_ALONG_WITH
 from advisor.tui.questions.node_groups import INSTANCE_TYPES, get_selected_node_group
 
 _SELECTOR: Final = re.compile(r"\[[^\]]*\]")
 _NODE_GROUP: Final = re.compile(r"nodes\.pools\[([^\]]+)\]")
-_FIELD_PATH: Final = re.compile(r"[a-z_]+(\[[^\]]*\]|\.[a-z_]+)*")
-_ZONES_FOR_QUORUM: Final = 3
-_SET_ALONG_WITH: Final = {
-    "addons.snapshot_controller": "storage.snapshots",
-    "control_plane.api_load_balancer": "control_plane.dns",
-    "control_plane.private_path": "control_plane.endpoint.public",
-    "etcd.instance_type": "control_plane.instance_type",
-    "etcd.members": "control_plane.count",
-    "etcd.zones": "control_plane.zones",
-    "load_balancing.readiness_gates": "load_balancing.target_type",
-    "network.nat.mode": "network.node_subnets",
-    "nodes.pools[].public_ip": "network.node_subnets",
-}
-"""Fields that another field's question determines whenever they have no question themselves."""
 
 
 class QuestionLocation(NamedTuple):
@@ -44,26 +29,6 @@ class QuestionLocation(NamedTuple):
         """The key of the question in its step."""
         is_per_group = self.pool and self.decision_id != POOLS
         return f"{self.decision_id}@{self.pool}" if is_per_group else self.decision_id
-
-
-def find_finding_field(finding: Finding, design: Design) -> str:
-    """Return the path of the field that resolves ``finding``, or "" if there is no single one."""
-    if finding.state is State.NOT_EVALUATED and _is_design_field(finding.missing):
-        return finding.missing
-    if finding.rule == "STO-016":  # one rule reports both buckets
-        return next(iter(list_example_bucket_paths(design)), finding.path)
-    if finding.rule == "NET-008" and design.network.subnets:
-        return "network.subnets"  # listed subnets keep their size in a larger VPC CIDR
-    if finding.rule == "AZ-005" and len(design.placement.zones) < _ZONES_FOR_QUORUM:
-        return "placement.zones"  # no placement of the members in fewer AZs keeps the quorum
-    decision = decisions.find_decision_by_path(finding.path) if finding.path else None
-    if decision is not None and not decisions.is_offered(decision, design):
-        return _SET_ALONG_WITH.get(finding.path, finding.place)
-    return finding.place
-
-
-def _is_design_field(path: str) -> bool:
-    return bool(_FIELD_PATH.fullmatch(path)) and path.partition(".")[0] in Design.model_fields
 
 
 def locate_question(
@@ -87,7 +52,7 @@ def locate_question(
             return QuestionLocation(decision.wizard_step, decision.id)
         if pool := find_node_group(decision, design, selected_pool, path):
             return QuestionLocation(decision.wizard_step, decision.id, pool)
-    along = _SET_ALONG_WITH.get(field)
+    along = SET_ALONG_WITH.get(field)
     return locate_question(along, design, selected_pool) if along else None
 
 

@@ -12,9 +12,9 @@ from advisor.decisions import Decision, Step
 from advisor.decisions.route import get_route_position, get_screen_title, is_on_route
 from advisor.evaluate import Evaluation
 from advisor.model.design import Design
-from advisor.recommend.options.option_findings import is_about_architecture
 from advisor.rules import Finding, Severity
-from advisor.tui.questions.field_lookup import find_finding_field
+from advisor.rules.rule import FILL_IN_RULES
+from advisor.tui.finding_fields import find_finding_field
 from advisor.tui.questions.node_groups import (
     INSTANCE_TYPES,
     build_node_group_selector,
@@ -23,8 +23,8 @@ from advisor.tui.questions.node_groups import (
 from advisor.tui.questions.question import WizardQuestion, build_question
 
 STEP_TITLES: Final = {info.step: info.title for info in decisions.STEPS} | {Step.REVIEW: "Export"}
-_NO_API_CLIENTS: Final = "CP-035"
-"""It only asks for a value, but also shows that the way into a private API was assumed."""
+_LEFT_TO_EXPORT: Final = FILL_IN_RULES - {"CP-035"}
+"""The rules that only ask for a value. CP-035 also shows that a VPN was assumed."""
 
 
 class QuestionFilter(NamedTuple):
@@ -62,8 +62,7 @@ def add_findings(
     own = tuple(
         finding
         for finding in findings.get(question.key.partition("@")[0], ())
-        if finding.severity is not Severity.ADVICE
-        if is_about_architecture(finding) or finding.rule == _NO_API_CLIENTS
+        if finding.severity is not Severity.ADVICE and finding.rule not in _LEFT_TO_EXPORT
         if not finding.elements or question.pool in (None, *finding.elements)
     )
     is_new = any(finding.rule not in known for finding in own)

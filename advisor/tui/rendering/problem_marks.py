@@ -12,7 +12,7 @@ from advisor.actions.problem_order import ProblemKind, RankedProblem, rank_probl
 from advisor.rules import Severity
 from advisor.scenarios import ScenarioId
 from advisor.scenarios.outcomes import API, EGRESS, INGRESS
-from advisor.tui.questions.field_lookup import find_finding_field
+from advisor.tui.finding_fields import find_finding_field
 from advisor.tui.rendering.theme import ERROR, MUTED, SEVERITY_SYMBOLS, SUCCESS, WAIVED
 
 if TYPE_CHECKING:
