@@ -8,12 +8,16 @@ import pytest
 from textual.app import App
 from textual.dom import DOMNode
 
-from advisor import api
+from advisor import api, presets
 from advisor.actions.editing.cluster_files import ClusterFiles
 from advisor.actions.editing.verified_edit import write_changes
 from advisor.actions.recommend import fix_answers
+from advisor.catalog import bundled
+from advisor.changes.update_behavior import keep_control_plane_zones
+from advisor.formats import writing
 from advisor.formats.editing.concurrent_edits import list_changed_values
 from advisor.inputs import InputOptions
+from advisor.model.documents.baseline import record_baseline
 from advisor.tui.application.startup import prepare_wizard
 from advisor.tui.editing.open_design import OpenDesign
 from advisor.tui.screens.files.write_dialog import WriteDialog
@@ -95,6 +99,8 @@ def test_every_route_has_the_same_verdict(run, home, text, answers, rule, outcom
     asked = run("ask", "x", *(f"--answer={pair}" for pair in answers.split()), "--no-input")
     assert (asked.code, read_verdict(asked.err)) == (0, verdict)
     assert "stop the export" not in asked.err
+    # Only eksctl's own VPC needs one, and a manual step keeps the cluster.
+    assert " ".join(asked.err.split()).count("a new cluster") == (text == clusters.EKSCTL_TWO_ZONES)
     assert "ross.zone" not in asked.out.replace("-", ".").replace("_", ".")
 
     command = ("export", files.imported.source, "x", "-o", str(file))
@@ -103,6 +109,26 @@ def test_every_route_has_the_same_verdict(run, home, text, answers, rule, outcom
     assert file.read_text() == (in_wizard.after.text if outcome == WRITTEN else text)
     if outcome == REFUSED:
         assert (run(*command, "--force").code, file.read_text()) == (0, in_wizard.after.text)
+
+
+@pytest.mark.slow
+def test_the_api_separates_added_errors_from_those_of_the_file(run, home):
+    Path("cluster.yaml").write_text(clusters.EKSCTL_PLACEHOLDERS.replace("1.35", "1.25"))
+    run("import", "cluster.yaml", "--name", "x")
+    run("ask", "x", "--answer", "azs=3", "--no-input")
+    result = api.export(api.load("x", api.Context.create(at=TODAY, home=home)), "eksctl")
+    rules = [[e.rule for e in errors] for errors in (result.original_errors, result.added_errors)]
+    assert rules == [["UPG-001"], ["EKSCTL-104"]]
+
+
+@pytest.mark.slow
+def test_cluster_api_adds_an_az_to_a_running_eks_cluster():
+    design = clusters.answer(presets.load("eks-standard"), zone_count=2)
+    files = clusters.read_files(writing.export("capa", design, bundled()).text)
+    wanted = clusters.answer(record_baseline(files.design), zone_count=3)
+    planned = clusters.plan_design(files, keep_control_plane_zones(files.design, wanted, "capa"))
+    assert planned.edits
+    assert (planned.unwritten, planned.edit.transition.unapplied) == ((), ())
 
 
 @pytest.mark.slow

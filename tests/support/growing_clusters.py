@@ -191,6 +191,26 @@ Resources:
       Subnets: [!Ref First]
       ScalingConfig: {{MinSize: 2, DesiredSize: 2, MaxSize: 4}}
 """
+NETWORK_STACK = TEMPLATE.partition("  Cluster:\n")[0] + "".join(
+    f"  {name}:\n    Type: AWS::EC2::{name}\n    Properties: {{{properties}}}\n"
+    for name, properties in {
+        "NatGateway": "SubnetId: !Ref First, AllocationId: eipalloc-0123abcd",
+        "RouteTable": "VpcId: !Ref Vpc",
+        "Route": "RouteTableId: !Ref RouteTable, DestinationCidrBlock: 0.0.0.0/0, "
+        "NatGatewayId: !Ref NatGateway",
+        "SubnetRouteTableAssociation": "RouteTableId: !Ref RouteTable, SubnetId: !Ref Second",
+    }.items()
+)
+CLUSTER_STACK = (
+    'Parameters:\n  Subnets: {Type: "List<AWS::EC2::Subnet::Id>"}\nResources:\n'
+    + TEMPLATE[TEMPLATE.index("  Cluster:\n") :]
+    .replace("[!Ref First, !Ref Second]", "!Ref Subnets")
+    .replace("[!Ref First]", "!Ref Subnets")
+    .replace(f"web-{A}", "web")
+)
+KOPS_WITHOUT_VPC_ID = KOPS_SHARED_NAT.replace("  networkID: vpc-0a1b2c3d4e5f60718\n", "").replace(
+    ", egress: nat-0a1b2c3d4e5f60718", ""
+)
 
 
 def name_file(text: str) -> str:

@@ -12,11 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from advisor.actions.editing.cluster_files import ClusterFiles
-from advisor.actions.editing.manual_changes import (
-    ManualChangeError,
-    list_manual_edits,
-    list_waiting_fields,
-)
+from advisor.actions.editing.manual_changes import ManualChangeError, find_manual_edits
 from advisor.actions.editing.rollout_risks import select_rollout_losses
 from advisor.changes import EditFacts, Loss, merge_edit_facts
 from advisor.changes.guards import build_transition, run_guards
@@ -78,7 +74,6 @@ class VerifiedEdit:
         """The added errors for which the tool or AWS rejects the files. They stop a write-back."""
         if self.after.imported is None or not self.texts:
             return ()
-        tools = ("aws", self.after.imported.source)
         known = [finding for finding in self.before.evaluation.findings.fired if _is_error(finding)]
         rules = {finding.rule for finding in known}
         # A copy repeats the errors of its sibling, which the owner's files already had.
@@ -93,13 +88,14 @@ class VerifiedEdit:
                 *(old.elements for old in known if old.rule == error.rule)
             )
         )
-        # The rules about resources that AWS fails to create, such as NODE-093, name no tool.
-        return tuple(
-            error
-            for error in added
-            if any(refusal.tool in tools for refusal in error.refused_by)
-            or (error.blocks_startup and not error.refused_by)
-        )
+        return tuple(filter(self.is_rejection, added))
+
+    def is_rejection(self, finding: Finding) -> bool:
+        """Return whether the files' tool or AWS fails on what ``finding`` reports."""
+        if not finding.refused_by:  # as for NODE-093, a resource that AWS fails to create
+            return finding.blocks_startup
+        tools = ("aws", self.after.imported and self.after.imported.source)
+        return any(refusal.tool in tools for refusal in finding.refused_by)
 
     @cached_property
     def copies(self) -> tuple[str, ...]:
@@ -207,16 +203,18 @@ def write_without_manual_changes(
     try:
         edit = write(())
     except (NotMergedError, ExportError):
-        if not (manual := list_manual_edits(files, wanted, changes, None)):
+        if not (manual := find_manual_edits(files, wanted, changes, None)):
             raise
-        write(list_waiting_fields(manual, changes))  # raises if the cause is another
-        raise ManualChangeError.from_edits(manual) from None
-    manual = list_manual_edits(files, wanted, changes, edit.after.design, edit.field_edits)
+        write(manual)  # raises if the cause is another
+        raise ManualChangeError(manual.values()) from None
+    manual = find_manual_edits(files, wanted, changes, edit.after.design, edit.field_edits)
     if not manual:
         return edit
-    waiting = {} if edit.rejections else list_waiting_fields(manual, changes)
-    edit = write(waiting) if waiting else edit
-    places = {place.path: place for place in (*edit.field_edits, *waiting.values(), *manual)}
+    if edit.rejections:
+        manual = {path: place for path, place in manual.items() if place.step}
+    else:
+        edit = write(manual)
+    places = {place.path: place for place in edit.field_edits} | manual
     return replace(edit, field_edits=tuple(places.values()))
 
 

@@ -19,6 +19,7 @@ from advisor.actions.editing.file_edits import FileEdit, format_file_edits, list
 from advisor.actions.editing.joined_files import is_joined, list_other_files_fields, write_main_file
 from advisor.actions.editing.manual_changes import (
     ManualChangeError,
+    find_manual_edits,
     locate_change,
 )
 from advisor.actions.editing.rewrite import open_original_file
@@ -39,6 +40,7 @@ from advisor.formats.editing.concurrent_edits import (
     merge_concurrent_edits,
     revert_fields,
 )
+from advisor.formats.editing.manual_steps import DEPENDENT_FIELDS
 from advisor.formats.exporting.folder import is_set_in_target_files
 from advisor.formats.registry import get_reader
 from advisor.formats.writing import coverage_of
@@ -52,6 +54,7 @@ from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.imported.assumed_zones import copy_assumed_zones
 from advisor.model.queries.ingress_traffic import copy_ingress_defaults
 from advisor.model.text import printable
+from advisor.model.vocabulary import Tool
 from advisor.rules import Finding, Severity
 from advisor.scenarios import ScenarioResult
 from advisor.scenarios.changes import list_unconfirmed_fixes
@@ -128,7 +131,7 @@ class WriteBack:
         missing = [
             change
             for change in changes
-            if not (edit.changes_field(change.path) or _inherits_zones(edit.after.design, change))
+            if not (edit.changes_field(change.path) or _needs_no_edit(edit.after.design, change))
         ]
         coverage = (
             coverage_of(self.source.format, self._wanted, edit.before.catalog) if missing else ()
@@ -198,8 +201,11 @@ class WriteBack:
         return replace(self.edit.after, design=merge_designs(before, after, own))
 
 
-def _inherits_zones(written: Design, change: ChangedValue) -> bool:
-    """An empty list of AZs stands for all of the cluster's, so a file can read back as either."""
+def _needs_no_edit(written: Design, change: ChangedValue) -> bool:
+    """Return whether the files give these AZs without a setting for them."""
+    if change.path == "control_plane.subnet_zones" and written.provisioner.tool == Tool.CAPA:
+        return True  # it never updates the subnets of a running control plane
+    # An empty list of AZs stands for all of the cluster's, so a file can read back as either.
     if not change.path.endswith(".zones") or change.path == "placement.zones":
         return False
     wanted, read = change.new, paths.get_plain(written, change.path)
@@ -372,9 +378,15 @@ def _withhold_changes(
     """Yield the changes that are not even attempted."""
     changes = list_changed_values(files.design, wanted)
     elsewhere = list_other_files_fields(files, changes) if changes and is_joined(files) else ()
+    # An AZ or a gateway in another file has a step, and holds back what depends on it.
+    in_main = DEPENDENT_FIELDS.keys() - set(elsewhere)
+    attempted = {change.path: change.new for change in changes if change.path not in in_main}
+    manual = find_manual_edits(files, wanted, attempted, None) if elsewhere else {}
     for change in changes:
         if change.path in design.origin.from_objects:
             yield UnwrittenChange(change, "it is set in a Kubernetes manifest")
+        elif place := manual.get(change.path):
+            yield UnwrittenChange(change, place.obstacle, place.where, place.step)
         elif change.path in elsewhere:
             yield UnwrittenChange(
                 change,

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
+from dataclasses import dataclass, field, replace
+from functools import cache, partial
 from io import BytesIO
 from pathlib import Path
 from stat import S_IFREG
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from advisor.actions.export.conversion_notes import (
@@ -68,6 +68,9 @@ from advisor.store.origins import OriginalFileText
 from advisor.text import format_usd, join_sentences
 from advisor.versions import parse_version
 
+if TYPE_CHECKING:
+    from advisor.actions.editing.verified_edit import VerifiedEdit
+
 _AWS: Final = "aws"
 
 
@@ -93,6 +96,21 @@ class ExportResult:
     """The errors of the design that do not stop its export, apart from placeholders."""
     guessed_capacity: str = ""
     """Which minimum sizes and placeholder pods rest on guessed requests."""
+    _verify_edit: Callable[[], VerifiedEdit] | None = field(default=None, compare=False, repr=False)
+
+    @property
+    def added_errors(self) -> tuple[Finding, ...]:
+        """The errors that the imported file did not have. They stop a write-back."""
+        return self._verify_edit().rejections if self._verify_edit else self.refused
+
+    @property
+    def original_errors(self) -> tuple[Finding, ...]:
+        """What ``refused`` would be for the unedited imported file, if ``refused`` has anything."""
+        if not (self.refused and self._verify_edit):
+            return ()
+        edit, added = self._verify_edit(), {error.rule for error in self.added_errors}
+        kept = (error for error in self.refused if error.rule not in added)
+        return (*kept, *filter(edit.is_rejection, edit.resolved_findings))
 
     @property
     def version_warnings(self) -> tuple[str, ...]:
@@ -198,9 +216,21 @@ def _export_cluster(cluster: Cluster, target: str, tool_version: str | None) -> 
         return _warn_of_generation(generate(design), warning)
     if cluster.imported is not None:
         design = cluster.without_manifests.design  # objects beside the file are no edits of it
-    return export_imported_design(
-        target, design, cluster.original_text(), context.catalog, generate
-    )
+    original = cluster.original_text()
+    result = export_imported_design(target, design, original, context.catalog, generate)
+    if original.text is None:
+        return result
+    verify = partial(_verify_export, cluster, original.text, result.text)
+    return replace(result, _verify_edit=cache(verify))
+
+
+def _verify_export(cluster: Cluster, original: str, edited: str) -> VerifiedEdit:
+    from advisor.actions.editing.cluster_files import ClusterFiles  # slow to import
+    from advisor.actions.editing.verified_edit import verify_texts
+
+    name, context = cluster.design.origin.file or "cluster.yaml", cluster.context
+    files = ClusterFiles.from_text(name, original, None, context.catalog, context.evaluate)
+    return verify_texts(files, {name: edited})
 
 
 def export_and_check_design(

@@ -306,6 +306,12 @@ def _list_subnet_zones(design: Design) -> set[str]:
     return {subnet.zone for subnet in subnets(design)}
 
 
+def _moves_eks_subnets(change: ChangedField) -> bool:
+    old, new = (set(list_eks_subnet_zones(design)) for design in (change.before, change.after))
+    # Cluster API never sends the subnets of a running control plane to EKS again.
+    return not old <= new if change.tool == Tool.CAPA else old != new
+
+
 def _runs_termination_handler(design: Design) -> bool:
     """Return whether kops installs it, which it cannot do together with Karpenter."""
     is_chosen = design.autoscaling.interruption == Interruption.NODE_TERMINATION_HANDLER
@@ -396,9 +402,7 @@ CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
     ),
     "switches-ambient-mesh": lambda change: change.changes(installs_ambient_mesh),
     "switches-termination-handler": lambda change: change.changes(_runs_termination_handler),
-    "moves-eks-subnets": lambda change: change.changes(
-        lambda design: set(list_eks_subnet_zones(design))
-    ),
+    "moves-eks-subnets": _moves_eks_subnets,
     "changes-only-node-zones": _changes_only_node_zones,
     "moves-node-group": _moves_node_group,
     "leaves-zone-unused": lambda change: (

@@ -442,7 +442,7 @@ def _save(
     if fault := describe_allowlist_fault(session.design):
         print_status(f"Warning: {fault}")
     print_missing_oidc_answers(session.design, target.reference)
-    print_export_verdict(session, edit[0], saved.path, target.reference, store)
+    print_export_verdict(session, edit, saved.path, target.reference, store)
     _print_offer(session, target.reference)
     _print_newer_choice(session, target.reference)
     _print_budget_offer(session, target.reference)

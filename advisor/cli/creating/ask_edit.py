@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import NamedTuple
 
 import click
@@ -11,7 +12,7 @@ from advisor.changes.transition import list_irreversible_changes
 from advisor.cli.creating.ask_sibling import print_kept_account
 from advisor.cli.creating.dialogue import print_manual_answers
 from advisor.cli.output import detect_screen, print_status
-from advisor.model.design import Design, cluster_exists
+from advisor.model.design import Design, cluster_exists, is_imported
 from advisor.recommend import Accepted, Difference
 from advisor.recommend.acceptance import MISSED
 from advisor.recommend.concessions import describe_changed_concessions
@@ -29,6 +30,8 @@ class AppliedAnswers(NamedTuple):
     reasons: dict[str, str]
     """Why other fields have changed, by their path."""
     accepted: Accepted | None
+    irreversible: tuple[str, ...] = ()
+    """The fields of an import that need a new cluster. The verdict on its files reports them."""
 
 
 def apply_answers(
@@ -37,20 +40,29 @@ def apply_answers(
     """Set the answers, and accept the recommendations for the rest if that was asked for."""
     opened = session.design
     answered = fix_answers(session, pairs, session.catalog)
-    running, edited = session.running_design if cluster_exists(opened) else None, session.design
-    fields = list_irreversible_changes(running, opened, edited, session.catalog)
-    if new_cluster := recommendations.describe_irreversible_changes(running, edited, fields):
-        print_status(f"Warning: {lower_first_word(new_cluster)}")
+    running = session.running_design if cluster_exists(opened) else None
+    fields = list_irreversible_changes(running, opened, session.design, session.catalog)
+    if not is_imported(opened):
+        print_new_cluster_warning(session, fields)
+        fields = ()
     print_manual_answers(session, opened)
     reasons = recommendations.explain_side_effects(opened, session.design, answered)
     if not recommended:
-        return AppliedAnswers(answered, reasons, None)
+        return AppliedAnswers(answered, reasons, None, fields)
     accepted = session.find_best_design(keep_answers=keep_answers, since=opened)
     session.replace(accepted.design, "Accept all recommendations")
     advised = recommendations.explain_recommendations(accepted.applied)
     if not keep_answers:
         advised = recommendations.mark_replaced_answers(advised, opened, accepted.design)
-    return AppliedAnswers(answered, advised | reasons, accepted)
+    return AppliedAnswers(answered, advised | reasons, accepted, fields)
+
+
+def print_new_cluster_warning(session: Session, fields: Collection[str]) -> None:
+    """Warn that the running cluster cannot take the changes of ``fields``, if there are any."""
+    if fields:
+        running, design = session.running_design, session.design
+        text = recommendations.describe_irreversible_changes(running, design, fields)
+        print_status(f"Warning: {lower_first_word(text)}")
 
 
 def print_difference(

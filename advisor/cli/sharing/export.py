@@ -171,14 +171,14 @@ def _carry_out(
 
 
 def _report_refusal(write_back: WriteBack) -> None:
-    from advisor.report.changes.write_back import describe_refusal, describe_unwritten_changes
+    from advisor.report.changes import write_back as wording
     from advisor.report.wording.findings import finding_lines
 
     screen = detect_screen(stderr=True)
-    print_status(f"{describe_refusal(write_back)}:")
-    for finding in write_back.edit.rejections:
+    print_status(f"{wording.describe_refusal(write_back)}.")
+    for finding in wording.list_own_rejections(write_back):
         print_status("\n".join(["", *finding_lines(finding, screen=screen)]))
-    steps = screen.wrap_each(describe_unwritten_changes(write_back.unwritten))
+    steps = screen.wrap_each(wording.describe_unwritten_changes(write_back.unwritten))
     print_status("\n".join(["", *steps, "Nothing was written. To write anyway, add --force."]))
 
 

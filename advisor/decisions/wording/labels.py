@@ -29,7 +29,8 @@ def label(path: str, value: Value) -> str:
     if decision is not None and decision.input in STRUCTURED_INPUTS:
         return format_structured_answer(decision.input, value) or "none"
     if isinstance(value, tuple | list):
-        if not value and decision is not None and decision.options_from == "zones":
+        is_zones = decision.options_from == "zones" if decision else path.endswith(".subnet_zones")
+        if not value and is_zones:
             return "all cluster AZs"  # an empty list inherits the cluster's AZs
         return ", ".join(_format_single_value(decision, each) for each in value) or "none"
     return _format_single_value(decision, value)

@@ -389,16 +389,8 @@ class _NodeGroupPatcher:
             "name"
         ]
         name = self.sheet.find_unused_name(str(found["kind"]), name)
-        found = _relabel_copied_group(found, old, name)
-        found["metadata"]["name"] = name
         zones = (min(each.zones) if len(each.zones) == 1 else "" for each in (before, after))
-        sibling, own = map(Identity, (old, name), zones)
-        for section in (found, found["spec"]["template"]):
-            if isinstance(metadata := section.get("metadata"), dict):
-                labels = metadata.keys() & {"labels", "annotations"}
-                metadata |= {key: relabel(metadata[key], sibling, own) for key in labels}
-        if "selector" in found["spec"]:
-            found["spec"]["selector"] = relabel(found["spec"]["selector"], sibling, own)
+        _relabel_copied_group(found, *map(Identity, (old, name), zones))
         machine = found["spec"]["template"]["spec"]
         references = (
             machine.get("infrastructureRef"),
@@ -517,22 +509,21 @@ def _can_skip_launch_template(before: NodePool, after: NodePool) -> bool:
     return sized == after.root and all(getattr(before, k) == getattr(after, k) for k in kept)
 
 
-def _relabel_copied_group(document: Document, old: Any, new: str) -> Document:
-    """Relabel a copied object so that it does not select the original's nodes."""
+def _relabel_copied_group(document: Document, old: Identity, new: Identity) -> None:
+    """Rename a copied object, and relabel it so that it does not select the original's nodes."""
 
-    def renamed(value: Any) -> Any:
+    def rename(value: Any) -> Any:
         if isinstance(value, dict):
-            return {key: renamed(each) for key, each in value.items()}
-        return new if value == old else value
+            return {key: rename(each) for key, each in value.items()}
+        return new.name if value == old.name else value
 
-    spec = document["spec"]
-    found = {"spec": {**spec, "selector": renamed(spec.get("selector"))}}
-    template = spec["template"]
-    if "selector" not in spec:
-        del found["spec"]["selector"]
-    if "metadata" in template:
-        found["spec"]["template"] = {**template, "metadata": renamed(template["metadata"])}
-    return {**document, **found}
+    metadata, spec = document["metadata"], document["spec"]
+    for key in metadata.keys() & {"labels", "annotations"}:
+        metadata[key] = relabel(metadata[key], old, new)
+    metadata["name"] = new.name
+    for section, key in ((spec, "selector"), (spec["template"], "metadata")):
+        if key in section:
+            section[key] = relabel(rename(section[key]), old, new)
 
 
 _REGROUPING_FIELDS: Final = (".zones", ".kind", ".spot_percent", ".group_per_zone")

@@ -10,17 +10,19 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
+from advisor.formats.exporting.draft import has_private_nodes
 from advisor.formats.reader_context import get_nested, list_nested_mappings
 from advisor.formats.yaml.documents import Tree
 from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import is_assumed
-from advisor.model.vocabulary import NatMode, NodeSubnets, Tool
+from advisor.model.vocabulary import NatMode, PoolKind, Tool
 from advisor.plan.layout import subnets
 from advisor.plan.network.added_subnets import list_added_zones
 from advisor.plan.provisioning import nat_zones, vpc_exists
 from advisor.text import join_words
 
 ZONES: Final = "placement.zones"
+SUBNETS: Final = "network.subnets"
 NAT: Final = "network.nat.mode"
 COUNT: Final = "control_plane.count"
 _CONTROL_PLANE: Final = r"control_plane\.(count|zones)|etcd\.(members|zones)"
@@ -41,23 +43,23 @@ _USE_SUBNETS: Final = {
     "existing one keeps its subnets",
 }
 _USE_SUBNETS_IN_EKS: Final = (
-    "Then copy a node group for the new subnet, with at least one node. Leave the subnets of the "
-    "cluster itself as they are, because EKS rejects another AZ there"
+    "Then copy a {} for the new subnet. Leave the subnets of the cluster itself as they are, "
+    "because EKS rejects another AZ there"
 )
-_REPEAT: Final = "Then import the files again, and repeat the change"
+REPEAT: Final = "Then import the files again, and repeat the change"
 _NO_GROUPS: Final = (
     "the files lack the instance groups to copy",
-    f"Add the output of `kops get instancegroups -o yaml` to the files. {_REPEAT}",
+    f"Add the output of `kops get instancegroups -o yaml` to the files. {REPEAT}",
 )
 _NO_CIDRS: Final = (
     "kops divides the VPC among the subnets without a cidr, so another subnet can move them",
-    f"Set each subnet's cidr, which `kops get cluster --full -o yaml` shows. {_REPEAT}",
+    f"Set each subnet's cidr, which `kops get cluster --full -o yaml` shows. {REPEAT}",
 )
 _ADD_GATEWAYS: Final = (
     "Create a NAT gateway with an Elastic IP in a public subnet of each AZ that has none. Give "
     "each private subnet a route table whose 0.0.0.0/0 route leads to the gateway of its AZ"
 )
-ADD_GATEWAYS_ELSEWHERE: Final = f"Change the VPC where it is defined. {_ADD_GATEWAYS}"
+_ADD_GATEWAYS_ELSEWHERE: Final = f"Change the VPC where it is defined. {_ADD_GATEWAYS}"
 
 
 class ManualStep(NamedTuple):
@@ -90,17 +92,16 @@ class AttemptedEdit:
         elif wanted.control_plane.count > before.control_plane.count and self._lacks_groups():
             yield ManualStep(COUNT, *_NO_GROUPS)
         is_per_zone = before.network.nat.mode != wanted.network.nat.mode == NatMode.PER_ZONE
-        if is_per_zone and _has_private_nodes(before) and (step := self._plan_nat()):
+        if is_per_zone and has_private_nodes(before) and (step := self._plan_nat()):
             yield ManualStep(NAT, *step)
 
     def _plan_zones(self, added: Sequence[str]) -> tuple[str, str] | None:
         new = [subnet for subnet in subnets(self.wanted) if subnet.zone in added]
         is_named = not (self.before.origin.assumed_zones or self._is_assumed(ZONES))
         where = join_words(added) if is_named else "one more AZ"
-        use = _USE_SUBNETS.get(self.before.provisioner.tool, _USE_SUBNETS_IN_EKS)
-        if self._is_vpc_elsewhere() and not (new and all(subnet.id for subnet in new)):
-            create = f"Where the VPC is defined, add subnets with routes in {where}, if it has none"
-            return _VPC_ELSEWHERE, f"{create}. {use}"
+        use = _describe_subnet_use(self.before)
+        if _is_vpc_elsewhere(self.before) and not (new and all(subnet.id for subnet in new)):
+            return _VPC_ELSEWHERE, _describe_subnets_elsewhere(self.before, where)
         if self._lacks_groups("Node"):
             return _NO_GROUPS
         if not all(s.keys() & {"cidr", "ipv6CIDR", "id"} for s in self._list_kops_subnets()):
@@ -122,21 +123,15 @@ class AttemptedEdit:
 
     def _plan_nat(self) -> tuple[str, str] | None:
         private = [s for s in self._list_kops_subnets() if s.get("type") != "Utility"]
-        if any("id" in subnet for subnet in private) or (self._is_vpc_elsewhere() and not private):
+        if any("id" in s for s in private) or (_is_vpc_elsewhere(self.before) and not private):
             has_egress = any("egress" in subnet for subnet in private)
             record = ". Then set each subnet's egress to that gateway" if has_egress else ""
-            return _VPC_ELSEWHERE, ADD_GATEWAYS_ELSEWHERE + record
+            return _VPC_ELSEWHERE, _ADD_GATEWAYS_ELSEWHERE + record
         if self.written and self.written.network.nat.mode == NatMode.PER_ZONE:
             return None
         if private:
             return "", "Remove egress from the private subnets, so that kops creates the gateways"
         return "", _ADD_GATEWAYS
-
-    def _is_vpc_elsewhere(self) -> bool:
-        is_egress_unseen = self.before.network.nat.mode == NatMode.EXTERNAL and self._is_assumed(
-            NAT
-        )
-        return vpc_exists(self.before) or is_egress_unseen
 
     def _is_assumed(self, *paths: str) -> bool:
         return any(is_assumed(self.before.origin.assumed, path) for path in paths)
@@ -152,5 +147,40 @@ class AttemptedEdit:
         return [dict(subnet) for spec in specs for subnet in list_nested_mappings(spec, "subnets")]
 
 
-def _has_private_nodes(design: Design) -> bool:
-    return design.network.node_subnets == NodeSubnets.PRIVATE
+def list_confirmation_steps(read: Design, before: Design, after: Design) -> Iterator[ManualStep]:
+    """Yield a step for each answer that equals a guess about a VPC which the files do not show.
+
+    Such an answer changes no value, although the user may have asked for something new.
+
+    Args:
+        read: The design of the files alone.
+    """
+
+    def is_confirmed(path: str) -> bool:
+        was_assumed, is_still = (is_assumed(each.origin.assumed, path) for each in (before, after))
+        return was_assumed and not is_still and _is_vpc_elsewhere(read)
+
+    if is_confirmed(ZONES) and len(after.placement.zones) <= len(read.placement.zones):
+        yield ManualStep(ZONES, _VPC_ELSEWHERE, _describe_subnets_elsewhere(read, "each AZ"))
+    if is_confirmed(NAT) and read.network.nat.mode == after.network.nat.mode == NatMode.PER_ZONE:
+        yield ManualStep(NAT, _VPC_ELSEWHERE, _ADD_GATEWAYS_ELSEWHERE)
+
+
+def _is_vpc_elsewhere(design: Design) -> bool:
+    """Return whether the VPC exists, even if the files have no valid ID for it."""
+    # Only subnets with an ID leave the subnets of kops unknown.
+    is_kops = design.provisioner.tool == Tool.KOPS
+    if vpc_exists(design) or (is_kops and is_assumed(design.origin.assumed, SUBNETS)):
+        return True
+    return design.network.nat.mode == NatMode.EXTERNAL and is_assumed(design.origin.assumed, NAT)
+
+
+def _describe_subnets_elsewhere(design: Design, where: str) -> str:
+    create = f"Where the VPC is defined, add subnets with routes in {where}, if it has none"
+    return f"{create}. {_describe_subnet_use(design)}"
+
+
+def _describe_subnet_use(design: Design) -> str:
+    is_fargate = {pool.kind for pool in design.nodes.pools} == {PoolKind.FARGATE}
+    copy = "Fargate profile" if is_fargate else "node group with at least one node"
+    return _USE_SUBNETS.get(design.provisioner.tool, _USE_SUBNETS_IN_EKS.format(copy))

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from ipaddress import IPv4Network
+from ipaddress import IPv4Address, IPv4Network, summarize_address_range
 from typing import Final
 
 from advisor.model.design import Design
 from advisor.model.imported.assumed_fields import is_assumed
 from advisor.model.sections.infrastructure import Subnet
+from advisor.model.values.cidrs import find_free_cidr
 from advisor.model.vocabulary import SubnetRole
 from advisor.plan.layout import SMALLEST_LOAD_BALANCER_SUBNET, PlannedSubnet, subnets
 from advisor.plan.provisioning import vpc_exists
@@ -41,30 +42,24 @@ def plan_added_subnets(design: Design, added: Sequence[str]) -> list[Subnet]:
     fields = ("network.vpc_cidr", "network.subnets[].cidr")
     if vpc_exists(design) or any(is_assumed(assumed, path) for path in fields):
         return []
-    ranges = _parse_ipv4(network.vpc_cidr, *network.additional_vpc_cidrs)
-    taken = _parse_ipv4(*(s.cidr for s in network.subnets), *(s.cidr for s in network.pod_subnets))
+    blocks = [cidr for cidr in (network.vpc_cidr, *network.additional_vpc_cidrs) if ":" not in cidr]
+    taken = [subnet.cidr for subnet in network.subnets] + [s.cidr for s in network.pod_subnets]
     planned = []
     for zone in (z for z in added if all(subnet.zone != z for subnet in network.subnets)):
         for model in list_model_subnets(design, added):
-            free = [_find_free_cidr(like, ranges, taken) for like in _parse_ipv4(model.cidr)]
-            if not free or free[0] is None:
+            cidr = None if ":" in model.cidr else _find_next_cidr(model.cidr, blocks, taken)
+            if cidr is None:
                 return []
-            taken.append(free[0])
-            planned.append(Subnet(zone=zone, role=model.role, cidr=str(free[0])))
+            taken.append(cidr)
+            planned.append(Subnet(zone=zone, role=model.role, cidr=cidr))
     return planned
 
 
-def _find_free_cidr(
-    like: IPv4Network, ranges: Sequence[IPv4Network], taken: Sequence[IPv4Network]
-) -> IPv4Network | None:
-    """Return the next free CIDR after ``like``, as people number them, or else any that is free."""
+def _find_next_cidr(model: str, blocks: Sequence[str], taken: Sequence[str]) -> str | None:
+    """Return the next free CIDR after ``model``, as people number them, or else any free one."""
+    like = IPv4Network(model)
+    earlier = [*taken, *map(str, summarize_address_range(IPv4Address(0), like[0]))]
     smallest = min(like.prefixlen + _MOST_HALVINGS, SMALLEST_LOAD_BALANCER_SUBNET)
-    for length in range(like.prefixlen, max(smallest, like.prefixlen) + 1):
-        blocks = (b for r in ranges if r.prefixlen <= length for b in r.subnets(new_prefix=length))
-        if free := [block for block in blocks if not any(map(block.overlaps, taken))]:
-            return next((block for block in free if block > like), free[0])
-    return None
-
-
-def _parse_ipv4(*cidrs: str) -> list[IPv4Network]:
-    return [IPv4Network(cidr, strict=False) for cidr in cidrs if ":" not in cidr]
+    lengths = range(like.prefixlen, max(smallest, like.prefixlen) + 1)
+    found = (find_free_cidr(blocks, [n], used) for n in lengths for used in (earlier, taken))
+    return next(filter(None, found), None)

@@ -127,7 +127,9 @@ def _add_node(design: Design, zone: str) -> Design:
 def _raise_size(pool: NodePool, nodes: int) -> NodePool:
     desired = max(pool.desired, nodes)
     least = desired if pool.min == pool.desired else pool.min
-    return pool.model_copy(update={"min": least, "desired": desired, "max": max(pool.max, desired)})
+    # A group that could grow must not end up at its maximum.
+    most = pool.max if pool.max > desired else desired + pool.max - pool.desired
+    return pool.model_copy(update={"min": least, "desired": desired, "max": most})
 
 
 def _replace_groups(design: Design, pools: Sequence[NodePool]) -> Design:

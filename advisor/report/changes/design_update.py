@@ -51,4 +51,5 @@ def _describe_change(change: ChangedValue) -> str:
 
 
 def _name(write_back: WriteBack) -> str:
-    return format_path(Path(write_back.edit.before.input.name))
+    name = format_path(Path(write_back.edit.before.input.name))
+    return "the current folder" if name == "." else name  # "." reads badly before a period

@@ -16,6 +16,7 @@ from advisor.report.changes.edit_effects import (
 from advisor.report.wording.fields import name_setting
 from advisor.report.wording.outages import describe_unconfirmed_fix
 from advisor.report.wording.repairs import describe_unapplied, value_text
+from advisor.rules import Finding
 
 
 def describe_write_back(write_back: WriteBack) -> Iterator[str]:
@@ -63,6 +64,11 @@ def describe_refusal(write_back: WriteBack) -> str:
     return f"{write_back.source.format} or AWS would reject the edited files ({rules})"
 
 
+def list_own_rejections(write_back: WriteBack) -> tuple[Finding, ...]:
+    """Return the rejections to explain. A manual step replaces their remedies, which mislead."""
+    return () if any(each.step for each in write_back.unwritten) else write_back.edit.rejections
+
+
 def describe_unwritten_changes(changes: Iterable[UnwrittenChange]) -> list[str]:
     """Describe the manual changes, and name in one sentence those that wait for them."""
     lines, waiting = [], []
@@ -70,7 +76,7 @@ def describe_unwritten_changes(changes: Iterable[UnwrittenChange]) -> list[str]:
         if each.reason == WAITS:
             waiting.append(name_setting(each.change.path))
         else:
-            lines.append(describe_unwritten_change(each))
+            lines.append(_describe_unwritten_change(each))
     if waiting:
         lines.append(
             f"These changes wait for the manual step: {printable(', '.join(waiting), 400)}."
@@ -78,12 +84,10 @@ def describe_unwritten_changes(changes: Iterable[UnwrittenChange]) -> list[str]:
     return lines
 
 
-def describe_unwritten_change(unwritten: UnwrittenChange) -> str:
+def _describe_unwritten_change(unwritten: UnwrittenChange) -> str:
     """Name a change that the user has to make manually, with the reason."""
     change = unwritten.change
-    if unwritten.reason == WAITS:
-        what = printable(change.path, 200)
-    elif change.is_list_item:
+    if change.is_list_item:
         what = f"{'adding' if change.old is None else 'removing'} {printable(change.path, 200)}"
     else:
         what = (
@@ -92,5 +96,5 @@ def describe_unwritten_change(unwritten: UnwrittenChange) -> str:
     text = f"Not written: {what}, because {unwritten.reason}."
     if unwritten.step:
         return f"{text} {describe_step(unwritten.where, unwritten.step)}"
-    has_place = unwritten.where and unwritten.reason != WAITS
-    return f"{text} Make the change at {printable(unwritten.where, 300)}." if has_place else text
+    where = printable(unwritten.where, 300)
+    return f"{text} Make the change at {where}." if where else text

@@ -7,14 +7,14 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from advisor.actions.editing.manual_changes import WAITS, ManualChangeError
+from advisor.actions.editing.manual_changes import WAITS, ManualChangeError, describe_confirmations
 from advisor.actions.editing.updated_design import update_design
 from advisor.actions.editing.verified_edit import VerifiedEdit
 from advisor.formats.editing.concurrent_edits import list_changed_values
 from advisor.formats.editing.group_copies import Identity, relabel, remove_keys
 from advisor.model import paths
 from advisor.model.documents.baseline import record_baseline
-from advisor.report.changes.write_back import describe_unwritten_changes
+from advisor.report.changes.write_back import describe_unwritten_changes, list_own_rejections
 from tests.support import growing_clusters as clusters
 from tests.support.growing_clusters import (
     A,
@@ -34,6 +34,7 @@ AZS = '["eu-west-1a", "eu-west-1b"]'
 PRIVATE = '["10.0.1.0/24", "10.0.2.0/24"]'
 NO_CIDRS = re.sub(", cidr: [^}]+", "", clusters.KOPS_TWO_ZONES)
 IN_OTHER_VPC = NO_CIDRS.replace("  api:", "  networkID: vpc-0123abcd\n  api:")
+NO_ZONES = re.sub("availabilityZones.*", "", clusters.EKSCTL_TWO_ZONES)
 PIN = "control_plane_subnet_ids = slice(module.vpc.private_subnets, 0, 2)"
 
 
@@ -213,6 +214,50 @@ def test_a_manual_change_leaves_the_file_untouched(text, answers, line, step):
     assert line in text.splitlines()[int(manual.where.rpartition("line ")[2]) - 1]
 
 
+def size_by_variable(most):
+    sizes = f"min_size = var.nodes, desired_size = var.nodes, max_size = {most}"
+    text = clusters.MODULES.replace("min_size = 2, desired_size = 2, max_size = 2", sizes)
+    return text + 'variable "nodes" {\n  default = 2\n}\n'
+
+
+def test_a_computed_maximum_follows_the_node_of_a_new_zone():
+    written = plan_answers(size_by_variable("var.nodes * 2"), **ZONES)
+    (pool,) = update_design(written).design.nodes.pools
+    assert (written.unwritten, pool.min, pool.desired, pool.max) == ((), 3, 3, 6)
+
+
+def test_a_zone_waits_for_its_node():
+    other = "    jobs = { min_size = 0, desired_size = 1, max_size = var.nodes }\n    general ="
+    written = plan_answers(size_by_variable("9").replace("    general =", other), **ZONES)
+    (manual,) = (change for change in written.unwritten if change.reason != WAITS)
+    assert (written.edits, manual.change.path) == ((), "placement.zones")
+    assert "Give the node group 3 nodes" in manual.step
+
+
+@named_cases("answers, step", {"an AZ": (ZONES, "10.0.3.0/24"), "NAT": (NAT, "NAT gateway")})
+def test_a_change_to_another_stack_has_its_step(answers, step):
+    written = plan_answers(clusters.CLUSTER_STACK, clusters.NETWORK_STACK, **answers)
+    (manual,) = (change for change in written.unwritten if change.reason != WAITS)
+    assert (written.edits, manual.where.partition(",")[0]) == ((), "1.yaml")
+    assert step in manual.step
+
+
+@named_cases(
+    "text, answers, line",
+    {
+        "subnets from a parameter": (clusters.CLUSTER_STACK, ZONES, "SubnetIds"),
+        "subnets with IDs": (clusters.KOPS_WITHOUT_VPC_ID, NAT, "id: subnet-"),
+        "eksctl's own VPC": (NO_ZONES, ZONES, ""),
+    },
+)
+def test_confirming_a_guess_about_another_vpc_has_a_step(text, answers, line):
+    files = read_files(text)
+    after = clusters.answer(files.design, **answers)
+    steps = "".join(describe_confirmations(files, files.design, after))
+    lines = [text.splitlines()[int(number) - 1] for number in re.findall(r"line (\d+)", steps)]
+    assert [line in each for each in lines] == ([True] if line else [])
+
+
 def test_what_waits_for_a_manual_step_is_named():
     step, waiting = describe_unwritten_changes(plan_answers(IN_OTHER_VPC, **ZONES).unwritten)
     assert "Manual step at cluster.yaml, line" in step
@@ -243,12 +288,14 @@ def test_an_editor_that_fails_gives_the_step(text, message):
         "no groups": (clusters.KOPS_NO_GROUPS, MASTERS, ["KOPS-342"], "kops get instancegroups"),
         "no CIDRs": (NO_CIDRS, ZONES, ["KOPS-069"], "Set each subnet's cidr"),
         "placeholders": (clusters.EKSCTL_PLACEHOLDERS, ZONES, ["EKSCTL-104"], "vpc.subnets"),
+        "subnet IDs": (clusters.KOPS_WITHOUT_VPC_ID, ZONES, ["KOPS-069", "KOPS-049"], "the VPC is"),
     },
 )
 def test_an_edit_that_its_tool_rejects_has_a_step_too(text, answers, rules, step):
     written = plan_answers(text, **answers)
     assert [error.rule for error in written.edit.rejections] == rules
     assert step in written.unwritten[0].step
+    assert list_own_rejections(written) == ()
 
 
 def test_an_error_that_a_copy_inherits_is_not_new():

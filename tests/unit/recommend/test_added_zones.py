@@ -64,6 +64,12 @@ def test_an_autoscaled_group_keeps_its_minimum():
     assert (pool.min, pool.desired, pool.max) == (1, 3, 5)
 
 
+def test_an_autoscaled_group_can_still_grow():
+    text = clusters.EKSCTL_TWO_ZONES + "    minSize: 2\n    maxSize: 3\n"
+    (pool,) = add_zone(text).nodes.pools
+    assert (pool.min, pool.desired, pool.max) == (3, 3, 4)
+
+
 def test_a_copy_is_as_unknown_as_its_sibling():
     assumed = add_zone(clusters.EKSCTL_ZONAL).origin.assumed
     old, new = ({p.partition("]")[2] for p in assumed if n in p} for n in ("web-1a", "web-1c"))

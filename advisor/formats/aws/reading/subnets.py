@@ -231,7 +231,8 @@ def _record_availability_zones(
     if not zones:
         zones = list_zone_names(region, _ASSUMED_AZ_COUNT)
         reason = f"no subnet specifies an AZ; assuming {len(zones)} AZs"
-        context.record.assume(path, zones, reason)
+        listed = context.cluster.get("ResourcesVpcConfig", "SubnetIds")
+        context.record.assume(path, zones, reason, listed.stated)
         return tuple(zones)
     place = used[0].place
     context.record.assume_zone_names(names.stood_in)

@@ -11,8 +11,6 @@ from collections import Counter
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
-from ipaddress import ip_network
-from itertools import combinations
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from advisor.changes import EditFacts, merge_edit_facts
@@ -20,6 +18,7 @@ from advisor.changes.transition import Transition
 from advisor.changes.update_behavior import UpdateBehavior
 from advisor.errors import AdvisorError
 from advisor.formats.base import FieldEdit
+from advisor.formats.editing.manual_steps import SUBNETS, ZONES
 from advisor.formats.import_result import ImportResult, ValueOrigin
 from advisor.formats.importer import import_files
 from advisor.formats.input_files import InputFile, Role
@@ -28,7 +27,7 @@ from advisor.formats.terraform.editing.effects import describe_update
 from advisor.formats.terraform.editing.module_inputs import find_known_call
 from advisor.formats.terraform.editing.other_readers import find_other_readers
 from advisor.formats.terraform.editing.placement import Placement, list_text_edits
-from advisor.formats.terraform.editing.planner import SUBNETS, ZONES, ChangePlanner, PlannedChange
+from advisor.formats.terraform.editing.planner import ChangePlanner, PlannedChange
 from advisor.formats.terraform.editing.rollout import RolloutPlanner
 from advisor.formats.terraform.editing.version_pins import Configuration
 from advisor.formats.terraform.reading.documents import list_cluster_addresses
@@ -36,6 +35,7 @@ from advisor.formats.terraform.reading.static_plan import find_first_syntax_erro
 from advisor.model import paths
 from advisor.model.changes import apply_changes
 from advisor.model.design import Design
+from advisor.model.values.cidrs import find_overlap
 from advisor.plan.layout import subnets
 from advisor.plan.network.added_subnets import list_added_zones, list_model_subnets
 from advisor.plan.network.eks_subnets import list_eks_subnet_zones
@@ -231,7 +231,9 @@ class _Verifier:
             match = NODE_GROUP_FIELD.match(each.path)
             if each.how is ValueOrigin.READ and match and match[1] not in requested:
                 stated.add(each.path)
-        requested_fields = {*self._changes, *([SUBNETS] if ZONES in self._changes else [])}
+        requested_fields = set(self._changes)
+        if ZONES in self._changes:  # the owner's expressions may derive these from an added AZ
+            requested_fields |= {SUBNETS, *(f"{group}.max" for group in requested)}
         changed = paths.list_changed_fields(self._before.design, after.design)
         others = (path for path, _, _ in changed if path in stated - requested_fields)
         return next(others, "")
@@ -246,9 +248,7 @@ def _find_zone_fault(before: Design, after: Design) -> str:
     roles = Counter(subnet.role for subnet in list_model_subnets(before, ()))
     if any(roles - Counter(s.role for s in new if s.zone == zone) for zone in added):
         return "an expression decides the subnets"
-    if any(
-        one.overlaps(other) for one, other in combinations((ip_network(s.cidr) for s in new), 2)
-    ):
+    if any(find_overlap(s.cidr, (other.cidr for other in new[:n])) for n, s in enumerate(new)):
         return "the new subnets would overlap with others"
     if set(list_eks_subnet_zones(before)) != set(list_eks_subnet_zones(after)):
         return "the cluster's own subnets would get the AZ too"

@@ -11,6 +11,7 @@ from typing import Any, Final
 from advisor.changes import EditFacts
 from advisor.changes.edit_facts import record_ignored_field
 from advisor.errors import AdvisorError
+from advisor.formats.editing.manual_steps import SUBNETS, ZONES
 from advisor.formats.import_result import ImportResult, ValueOrigin
 from advisor.formats.terraform.editing.added_zones import place_added_zones
 from advisor.formats.terraform.editing.arguments import (
@@ -49,8 +50,6 @@ _ADDONS: Final = {
     "identity.pod_identity": "eks-pod-identity-agent",
 }
 """The add-ons that work without an IAM role or settings."""
-ZONES: Final = "placement.zones"
-SUBNETS: Final = "network.subnets"
 _VPC_MODULE_FIELDS: Final = {
     "network.nat.mode": Effect.UNKNOWN,
     "network.flow_logs": Effect.CREATES,

@@ -84,7 +84,7 @@ async def build_export_preview(work: OpenDesign, target: str) -> ExportPreview:
 def _preview_edits(work: OpenDesign, ready: ExportResult | None) -> ExportPreview:
     from advisor.report.changes.write_back import (
         describe_rollout_effects,
-        describe_unwritten_change,
+        describe_unwritten_changes,
     )
 
     name = name_input(work.original.files.input.name) if work.original.files else "your files"
@@ -96,7 +96,7 @@ def _preview_edits(work: OpenDesign, ready: ExportResult | None) -> ExportPrevie
             about = "The next dialog asks where the cluster's files are."
         else:
             effects = list(describe_rollout_effects(planned))
-            diff, unwritten = planned.diff, list(map(describe_unwritten_change, planned.unwritten))
+            diff, unwritten = planned.diff, describe_unwritten_changes(planned.unwritten)
             about = about if diff else "There are no changes to write. Problems lists the fixes."
     except AdvisorError as error:
         about = error.message
