@@ -341,7 +341,7 @@ async def test_an_error_of_the_engine_ends_the_wizard_as_it_is(early):
     [
         pytest.param("", False, "Clusters in this folder", id="untouched"),
         pytest.param("down", False, "This folder has a cluster. Press Esc", id="typed"),
-        pytest.param("", True, "You can change answers later", id="only a sample"),
+        pytest.param("", True, "Answers can change until you deploy", id="only a sample"),
     ],
 )
 async def test_a_cluster_nearby_is_shown_without_interrupting(app, keys, is_sample, expected):

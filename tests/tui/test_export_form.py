@@ -149,8 +149,9 @@ async def test_a_reopened_draft_keeps_its_name_and_nodes_by_default(start):
         assert "5e1f07ab" not in await user.press("enter", then="4 values missing")
         assert "Cluster name" not in list_titles(user)
         assert user.app.work.design.origin.exists
-    async with start("out/") as user:  # this time, the Export tab opens behind the question
-        await user.press("n", then="Cluster name")
+    async with start("out/") as user:
+        assert QUESTION not in await user.wait_for("4 values missing"), "a yes is remembered"
+        assert "Cluster name" not in list_titles(user)
 
 
 @pytest.mark.long(except_first=True)

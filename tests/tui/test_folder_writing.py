@@ -30,6 +30,7 @@ async def test_the_three_lines_come_before_the_write(wizard, folder):
     async with app.run_test(size=WIDE) as pilot:
         user = await open_export(pilot)
         before = DESIGN.read_text()
+        app.work.storage.note_creation(app.work.storage.own_folder, is_created=True)
         app.work.apply(NEW_TYPE, "Instance types")
         await user.press("w", then="Write this change to infra?")
         for line in ("Instance types (workers)", '"workers" are replaced', "/month, from $"):

@@ -70,6 +70,8 @@ async def test_a_gpu_group_leaves_the_others_alone_and_is_open_the_next_day(reop
         assert (tuple(others), gpu.min, gpu.taints[0].key) == (before, 0, "nvidia.com/gpu")
         assert get_question_key(app) == "pools"
         await pilot.press("s")
+        await wait_for_screen(pilot, lambda text: 'overwrites the saved design "shop"' in text)
+        await pilot.press("s")
         assert "shop  saved" in await wait_for_screen(pilot, lambda text: "shop  saved" in text)
     app = reopen()
     async with app.run_test(size=WIDE) as pilot:

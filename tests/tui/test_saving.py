@@ -54,16 +54,21 @@ async def test_a_preset_is_saved_under_its_own_name(wizard: Wizard, store: Desig
 
 
 @pytest.mark.long
-async def test_a_saved_design_is_saved_again_without_a_question(
+async def test_only_the_first_save_over_a_design_is_a_question(
     wizard: Wizard, store: DesignStore
 ) -> None:
     store.save("mine", presets.load("dev"))
     app = wizard(source=open_design("mine", store))
     async with app.run_test(size=WIDE) as pilot:
         await pilot.press("up", "space", "s")
+        assert 'Save overwrites the saved design "mine".' in await wait_until_idle(pilot)
+        await pilot.press("enter")
         assert "not saved" not in await wait_until_idle(pilot)
-    assert store.load("mine").design.goals.survive_zone_loss
-    assert len(store.versions("mine")) == 1
+        assert store.load("mine").design.goals.survive_zone_loss
+        assert len(store.versions("mine")) == 1
+        await pilot.press("u", "s")
+        assert "not saved" not in await wait_until_idle(pilot)
+    assert not store.load("mine").design.goals.survive_zone_loss
 
 
 @pytest.mark.long
@@ -103,7 +108,7 @@ async def test_a_concurrent_change_is_not_lost(wizard: Wizard, store: DesignStor
     app = wizard(source=open_design("shared", store))
     async with app.run_test(size=WIDE) as pilot:
         store.save("shared", presets.load("eks-auto"), overwrite=True)
-        await pilot.press("up", "up", "enter", "s")
+        await pilot.press("up", "up", "enter", "s", "s")
         assert "changed outside this session" in await wait_until_idle(pilot)
     assert store.load("shared").design.name == "eks-auto"
     assert any("conflict" in name for name in store.names())

@@ -111,5 +111,4 @@ async def test_an_export_says_that_its_design_file_was_read(tmp_path, monkeypatc
         await wait_for_screen(pilot)
         await app.workers.wait_for_complete()
         await wait_for_screen(pilot, lambda text: "Clusters in this folder" in text)
-        await pilot.press("up")
         assert "Read from infra/cluster.design.yaml" in await wait_until_idle(pilot)

@@ -107,8 +107,8 @@ async def test_compare_saved_designs(start, screens, store, monkeypatch):
         await tour.app.workers.wait_for_complete()
         (page,) = Path().glob("*.html")
         assert (page.name, page.read_text()) == (
-            "lean-unsaved-vs-lean-vs-shop.html",
-            "lean (unsaved) and lean and shop",
+            "lean-unsaved-vs-lean-saved-vs-shop.html",
+            "lean (unsaved) and lean (saved) and shop",
         )
         assert tour.notifications[0] == "Writing the comparison…"
         assert str(page.absolute()) in tour.notifications.pop()

@@ -103,9 +103,10 @@ class DecisionLayout:
         row = state.typed if is_entry else self._previews.rows.get(state.cursor)
         lead, height = self._lead, self._detail_height
         displaced = render_displaced_answers(row, self._width, max(height, len(lead)))
-        # In a low pane, the recommendation yields its lines, so that neither stays unseen.
-        finding_lines = 1 if row and row.caused_problems else 0
-        if len(displaced) + finding_lines > height and 0 < len(displaced) <= len(lead):
+        # The option's merit and its finding need a line each. In a low pane, the reason for the
+        # recommendation yields its lines instead.
+        own_lines = 2 if row and row.caused_problems else 1
+        if len(displaced) + own_lines > height and 0 < len(displaced) <= len(lead):
             lead, displaced = [*displaced, *[Content()] * (len(lead) - len(displaced))], []
         details = [*self._render_details(state, rows, height - len(displaced)), *displaced]
         return [

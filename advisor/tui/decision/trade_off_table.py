@@ -87,15 +87,16 @@ class TradeOffTable(OptionTable):
             return [Content.styled(NEW_CLUSTER, WARNING)]
         if row is not None and gives_up_external_etcd(row):
             return [Content.styled(NO_EXTERNAL_ETCD, WARNING)]
-        drawback = choice.written.drawback
+        misses_goal = row is not None and _misses_goal(row)
+        drawback = Content.styled(choice.written.drawback, ERROR if misses_goal else "")
         if findings := self._list_standing_findings(choice) or (row and row.caused_problems):
             # The drawback need not be what the findings are about, so they are counted after it.
             return [Content.assemble(drawback, " ", render_finding_counts(findings))]
-        if row is not None and _misses_goal(row):
-            return [Content.styled(drawback, ERROR) + Content.styled(" ✖", ERROR)]
+        if misses_goal:
+            return [drawback + Content.styled(" ✖", ERROR)]
         if row is not None and (row.removes or leads_to_stack(row)):
-            return [Content.styled(f"▲ {drawback}", WARNING)]
-        return [Content(drawback)]
+            return [Content.styled(f"▲ {drawback.plain}", WARNING)]
+        return [drawback]
 
     def _abbreviate(self, position: int) -> Content:
         """The summary of an option names its merit, which must not stand under "Drawback"."""
