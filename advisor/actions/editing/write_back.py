@@ -40,7 +40,7 @@ from advisor.formats.editing.concurrent_edits import (
     merge_concurrent_edits,
     revert_fields,
 )
-from advisor.formats.editing.manual_steps import DEPENDENT_FIELDS
+from advisor.formats.editing.manual_steps import DEPENDENT_FIELDS, ZONES
 from advisor.formats.exporting.folder import is_set_in_target_files
 from advisor.formats.registry import get_reader
 from advisor.formats.writing import coverage_of
@@ -375,13 +375,15 @@ def _withhold_changes(
     *,
     keeps_version: bool,
 ) -> Iterator[UnwrittenChange]:
-    """Yield the changes that are not even attempted."""
+    """Yield the changes that are not even attempted. Raises ``ManualChangeError``."""
     changes = list_changed_values(files.design, wanted)
     elsewhere = list_other_files_fields(files, changes) if changes and is_joined(files) else ()
     # An AZ or a gateway in another file has a step, and holds back what depends on it.
     in_main = DEPENDENT_FIELDS.keys() - set(elsewhere)
     attempted = {change.path: change.new for change in changes if change.path not in in_main}
     manual = find_manual_edits(files, wanted, attempted, None) if elsewhere else {}
+    if ZONES in manual:  # an error, as in a single template, and scripts rely on its exit code
+        raise ManualChangeError(manual.values())
     for change in changes:
         if change.path in design.origin.from_objects:
             yield UnwrittenChange(change, "it is set in a Kubernetes manifest")

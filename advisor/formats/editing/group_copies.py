@@ -9,7 +9,7 @@ import re
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
-from advisor.formats.reader_context import get_nested, list_nested_mappings
+from advisor.formats.reader_context import get_nested, list_nested_mappings, slugify_name
 from advisor.formats.yaml.documents import Tree
 from advisor.formats.yaml.merge import apply_edits, compute_three_way_edits
 from advisor.model.text import printable
@@ -42,6 +42,11 @@ class Identity(NamedTuple):
     name: str
     zone: str
     """Empty if the group has several AZs."""
+
+    @property
+    def pool(self) -> str:
+        """The name that it shares with its siblings in other AZs."""
+        return slugify_name(self.name).removesuffix(f"-{self.zone}")
 
 
 def copy_sibling(stated: Tree, exported: Tree, wanted: Tree) -> Tree:

@@ -106,7 +106,7 @@ class AttemptedEdit:
             return _NO_GROUPS
         if not all(s.keys() & {"cidr", "ipv6CIDR", "id"} for s in self._list_kops_subnets()):
             return _NO_CIDRS
-        if not new and not self._is_assumed("network.subnets[].cidr", "network.vpc_cidr"):
+        if not new and not self._is_assumed(ZONES, "network.subnets[].cidr", "network.vpc_cidr"):
             key = " under spec.additionalNetworkCIDRs" if self.tool == Tool.KOPS else ""
             create = f"Add a CIDR to the VPC{key}, and create the subnets of {where} in it"
             return (

@@ -179,7 +179,8 @@ def _inherit_sibling_settings(theirs: Sequence[Tree], base: Tree, ours: Tree, ke
     for i, group in enumerate(groups):
         if group["name"] in before:
             continue
-        siblings = [name for name in stated if _are_sibling_groups(group, before[name])]
+        pool = _identify_group(group).pool
+        siblings = [name for name in stated if _identify_group(before[name]).pool == pool]
         siblings += (name for name in stated if differs_only_in_place(group, before[name]))
         if siblings:
             groups[i] = _copy_group(stated[siblings[0]], before[siblings[0]], group)
@@ -200,12 +201,6 @@ def _copy_group(stated: Tree, exported: Tree, wanted: Tree) -> Tree:
 def _identify_group(group: Tree) -> Identity:
     zones = group.get("availabilityZones") or []
     return Identity(group["name"], zones[0] if len(zones) == 1 else "")
-
-
-def _are_sibling_groups(one: Tree, other: Tree) -> bool:
-    """Return whether two node groups have the same name, apart from an AZ suffix."""
-    first, second = (_identify_group(group) for group in (one, other))
-    return first.name.removesuffix(f"-{first.zone}") == second.name.removesuffix(f"-{second.zone}")
 
 
 def _align_instance_type_fields(exported: Tree, stated: Tree) -> Tree:

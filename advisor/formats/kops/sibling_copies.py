@@ -13,7 +13,7 @@ from advisor.formats.editing.group_copies import (
     remove_keys,
 )
 from advisor.formats.kops.import_context import KopsClusterManifest, KopsInstanceGroup
-from advisor.formats.reader_context import list_nested_mappings, slugify_name
+from advisor.formats.reader_context import list_nested_mappings
 from advisor.formats.yaml.documents import Tree
 from advisor.model.values.zone_names import rename_for_zone
 
@@ -56,10 +56,6 @@ def _identify_stated(group: KopsInstanceGroup) -> Identity:
     return Identity(group.name, group.zones[0] if len(group.zones) == 1 else "")
 
 
-def _name_pool(group: Identity) -> str:
-    return slugify_name(group.name).removesuffix(f"-{group.zone}")
-
-
 def _copy_group(
     manifest: KopsClusterManifest, exported: Mapping[str, Tree], group: Tree, own: Identity
 ) -> Tree:
@@ -72,7 +68,7 @@ def _copy_group(
         if each.name in exported
         and (
             role != "Node"
-            or _name_pool(_identify_stated(each)) == _name_pool(own)
+            or _identify_stated(each).pool == own.pool
             or differs_only_in_place(exported[each.name], group)
         )
     ]
@@ -82,7 +78,7 @@ def _copy_group(
     def rank(each: KopsInstanceGroup) -> tuple[bool, bool]:
         old = _identify_stated(each)
         is_alike = differs_only_in_place(exported[each.name], group)
-        return _name_pool(old) == _name_pool(own) or _is_renamed(old, own), is_alike
+        return old.pool == own.pool or _is_renamed(old, own), is_alike
 
     sibling = max(siblings, key=rank)
     copy = copy_sibling(sibling.view.value, exported[sibling.name], group)

@@ -35,6 +35,8 @@ PRIVATE = '["10.0.1.0/24", "10.0.2.0/24"]'
 NO_CIDRS = re.sub(", cidr: [^}]+", "", clusters.KOPS_TWO_ZONES)
 IN_OTHER_VPC = NO_CIDRS.replace("  api:", "  networkID: vpc-0123abcd\n  api:")
 NO_ZONES = re.sub("availabilityZones.*", "", clusters.EKSCTL_TWO_ZONES)
+LOOKUP = 'data "aws_availability_zones" "all" {}\ndata "aws_region" "own" {}\n'
+NAMES = "data.aws_availability_zones.all.names"
 PIN = "control_plane_subnet_ids = slice(module.vpc.private_subnets, 0, 2)"
 
 
@@ -160,6 +162,10 @@ def test_an_emptied_section_is_removed():
             },
             ["names, 0, 3)", 'cidrsubnet("10.0.0.0/16", 8, 103)]', PIN],
         ),
+        "looked up": (
+            {AZS: f"[element({NAMES}, 0), element({NAMES}, 1)]", "provider ": f"{LOOKUP}provider "},
+            [f"element({NAMES}, 2)]"],
+        ),
         "variables": (
             {
                 AZS: '["${var.region}a", "${var.region}b"]',
@@ -193,6 +199,21 @@ def test_the_vpc_module_gets_another_zone(replaced, expected):
             NAT,
             "",
             "where it is defined. Create a NAT gateway",
+        ),
+        "a name that is only assumed": (
+            clusters.MODULES.replace(AZS, f"[lower({NAMES}[0]), lower({NAMES}[1])]") + LOOKUP,
+            ZONES,
+            "private_subnets",
+            "an existing AZ for one more AZ",
+        ),
+        "AZs that are only assumed": (
+            clusters.MODULES.replace(f'"{A[:-1]}"', "var.region").replace(
+                f'"{A[:-1]}', '"${data.aws_region.own.name}'
+            )
+            + LOOKUP,
+            ZONES,
+            "private_subnets",
+            "an existing AZ for one more AZ",
         ),
         "subnets that would move": (
             clusters.MODULES.replace(
@@ -234,12 +255,14 @@ def test_a_zone_waits_for_its_node():
     assert "Give the node group 3 nodes" in manual.step
 
 
-@named_cases("answers, step", {"an AZ": (ZONES, "10.0.3.0/24"), "NAT": (NAT, "NAT gateway")})
-def test_a_change_to_another_stack_has_its_step(answers, step):
-    written = plan_answers(clusters.CLUSTER_STACK, clusters.NETWORK_STACK, **answers)
-    (manual,) = (change for change in written.unwritten if change.reason != WAITS)
+def test_a_change_to_another_stack_has_its_step():
+    stacks = clusters.CLUSTER_STACK, clusters.NETWORK_STACK
+    with pytest.raises(ManualChangeError, match=r"at 1.yaml, line \d+: Copy .*10.0.3.0/24"):
+        plan_answers(*stacks, **ZONES)
+    written = plan_answers(*stacks, **NAT)
+    (manual,) = written.unwritten
     assert (written.edits, manual.where.partition(",")[0]) == ((), "1.yaml")
-    assert step in manual.step
+    assert "Create a NAT gateway" in manual.step
 
 
 @named_cases(

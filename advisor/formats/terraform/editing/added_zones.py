@@ -26,7 +26,7 @@ from advisor.plan.network.added_subnets import list_added_zones, list_model_subn
 _LOCAL: Final = re.compile(r"local\.([\w-]+)")
 _FOR: Final = re.compile(r"\[\s*for\s")
 _SLICE_END: Final = re.compile(r"(?s)(slice\(.+,\s*0\s*,\s*)\d+(\s*\))")
-_LAST_NUMBER: Final = re.compile(r"(?s)(cidrsubnet\(.+,\s*|.+\[)(\d+)(\s*[)\]])")
+_LAST_NUMBER: Final = re.compile(r"(?s)((?:cidrsubnet|element)\(.+,\s*|.+\[)(\d+)(\s*[)\]])")
 _SUBNET_OUTPUT: Final = re.compile(r"module\.[\w-]+\.(\w+_subnets)\b(?!\s*[\[.])")
 _CONTROL_PLANE_INPUT: Final = "control_plane_subnet_ids"
 _PER_ZONE_INPUTS: Final = ("_ipv6_prefixes", "external_nat_ip_ids")
@@ -62,6 +62,10 @@ def place_added_zones(
             growing.append(name)
     if not placement.edits:
         raise NotEditableError("an expression decides the subnets")
+    # An assumed name is a placeholder, and may even be of another Region.
+    is_assumed = bool(designs[0].origin.assumed_zones)
+    if is_assumed and any(zone in edit.text for edit in placement.edits for zone in added):
+        raise NotEditableError("the name of the new AZ is unknown")
     placement.extend(_pin_control_plane(configuration, cluster, growing, count))
     return placement
 
