@@ -115,7 +115,7 @@ def test_the_pane_fits_and_keeps_its_height_while_the_cursor_moves(ask, decision
 def test_a_row_has_the_cost_its_change_the_scenario_and_the_problem(ask):
     asked = ask("ha-kops", "control-plane-count")
     row = read_row(lay_out(asked, SMALL), asked, "1 node")
-    assert re.match(r"▸ ○ 1 node -\$\d+ no nodes ✖ API down API down in every .* ✖1 ▲1", row)
+    assert re.match(r"▸ ○ 1 node -\$\d+ no nodes ✖ API down API down in every .* ✖1", row)
     assert "✓ survives" in read_row(lay_out(asked, SMALL), asked, "3 nodes")
 
 

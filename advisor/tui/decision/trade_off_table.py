@@ -91,7 +91,8 @@ class TradeOffTable(OptionTable):
         drawback = Content.styled(choice.written.drawback, ERROR if misses_goal else "")
         if findings := self._list_standing_findings(choice) or (row and row.caused_problems):
             # The drawback need not be what the findings are about, so they are counted after it.
-            return [Content.assemble(drawback, " ", render_finding_counts(findings))]
+            worst = (each for each in findings if each.severity is findings[0].severity)
+            return [Content.assemble(drawback, " ", render_finding_counts(worst))]
         if misses_goal:
             return [drawback + Content.styled(" ✖", ERROR)]
         if row is not None and (row.removes or leads_to_stack(row)):
