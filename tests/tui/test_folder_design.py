@@ -18,9 +18,10 @@ from advisor.model.documents.document import read_design
 from advisor.recommend.answers.applying import get_question
 from advisor.tui.application.app import AdvisorApp
 from advisor.tui.application.startup import prepare_wizard
+from advisor.tui.editing.design_edits import DesignEdits
 from advisor.tui.editing.open_design import OpenDesign
 from advisor.tui.screens.files.export_writing import suggest_output
-from advisor.tui.start_items import is_stored_as, list_start_items
+from advisor.tui.start_items import StartItem, StartItemKind, is_stored_as, list_start_items
 from tests.support.dates import TODAY
 from tests.support.existing_clusters import EKSCTL
 from tests.support.exported_folders import answer_preset, write_export_directory
@@ -168,6 +169,22 @@ def test_an_unknown_name_gets_the_folder_of_that_cluster_as_its_hint(prepare, st
         assert "folder" not in found.value.hint
 
 
+async def export_copy(user, *, is_import):
+    """The copy of an import edits the cluster's file. Any other gets its own folder."""
+    copy = user.app.work
+    await user.press("4")
+    await user.wait_for_export()
+    await user.press("w")
+    if is_import:
+        await user.wait_for("Write this change to web/cluster.yaml?")
+        await user.press("enter", then="Written")
+        assert "maxSize: 14" in Path("web/cluster.yaml").read_text()
+    else:
+        await user.wait_for("Written")
+        written = Path(f"{copy.origin}-{copy.export_target}", DESIGN_FILE).read_bytes()
+        assert read_design(written, "copy").observability.log_retention_days == 14
+
+
 KINDS = {
     "folder": (f"{FOLDER}/", "shop"),
     "saved design": ("mine", "mine"),
@@ -213,17 +230,7 @@ async def test_open_compare_duplicate_edit_save_and_export(kind, prepare, store)
         await user.press("escape", without="2 designs")
         assert all(file.read_bytes() == data for file, data in untouched.items())
 
-        await user.press("4")
-        await user.wait_for_export()
-        await user.press("escape w" if user.export._is_typing else "w")
-        if kind == "import":
-            await user.wait_for("Write this change to web/cluster.yaml?")
-            await user.press("enter", then="Written")
-            assert "maxSize: 14" in Path("web/cluster.yaml").read_text()
-        else:
-            await user.wait_for("Written")
-            written = Path(f"{name}-copy-{copy.export_target}", DESIGN_FILE).read_bytes()
-            assert read_design(written, "copy").observability.log_retention_days == 14
+        await export_copy(user, is_import=kind == "import")
         assert read_files(FOLDER).items() <= untouched.items()
 
 
@@ -266,3 +273,21 @@ async def test_the_question_whether_the_cluster_exists_withdraws_a_yes(prepare, 
         screen = await user.press("w", then="Write this change")
         assert "because the cluster was not created" in screen
     assert open_folder().find_unsettled_folder() is not None
+
+
+def test_only_the_question_whether_the_cluster_exists_settles_that(open_folder, monkeypatch):
+    async def skip_edit(*_):
+        return True
+
+    monkeypatch.setattr(DesignEdits, "answer", skip_edit)
+    asyncio.run(open_folder().answer(get_question("flow-logs"), True))
+    assert open_folder().find_unsettled_folder()
+    asyncio.run(open_folder().answer(get_question("cluster-exists"), True))
+    assert not open_folder().find_unsettled_folder()
+
+
+def test_a_preset_or_unsaved_work_is_not_the_file_of_its_name():
+    preset = StartItem(StartItemKind.PRESET, "dev", "")
+    assert preset.reference == "dev"
+    assert not is_stored_as(preset, "dev")
+    assert replace(preset, origin=StartItemKind.RECOVERY, recovery=object()).reference == ""

@@ -1,8 +1,12 @@
 """What an option changes is named before the choice, and its findings stay after it."""
 
+from dataclasses import replace
+
 import pytest
 
+from advisor.catalog import bundled
 from advisor.recommend.answers.applying import get_question
+from advisor.rules import Severity
 from advisor.session import Session
 from advisor.tui.questions.answer_rows import AnswerMark, mark_problems
 from advisor.tui.questions.changed_answers import list_displaced_answers
@@ -17,6 +21,7 @@ from advisor.tui.questions.step_questions import (
 )
 from advisor.tui.rendering.problem_marks import list_problem_marks
 from advisor.tui.threads.previews import iter_previews
+from tests.tui.conftest import finding
 from tests.tui.test_decision_layout import SMALL, USUAL, lay_out
 from tests.unit.recommend.sessions import answer, get_context, open_proposal, open_session, preview
 
@@ -126,3 +131,24 @@ def test_enter_stops_at_the_follow_up_questions_of_a_new_finding():
 
     assert list_stops(()) == ["private-path", "api-clients"]
     assert list_stops({"CP-035"}) == []
+
+
+def test_a_finding_belongs_to_the_question_that_resolves_it():
+    session = open_session("ha-kops", {"network.nat.mode": "single"})
+    answer(session, "zone-count", 2)
+    groups = group_findings_by_decision(session.evaluation)
+    rules = {question: {finding.rule for finding in found} for question, found in groups.items()}
+    assert "AZ-005" in rules["zones"]
+    assert "NET-033" in rules["nat"]
+    assert "control-plane-zones" not in rules
+
+
+def test_a_node_group_shows_only_its_own_findings():
+    design, decision = open_session("eks-standard").design, get_question("pool-min")
+    own = replace(
+        finding("NODE-901", Severity.WARNING, "Too few", decision.path), elements=("web",)
+    )
+    question = build_question(decision, design, bundled(), design.nodes.pools[0].name)
+    for pool, expected in (("web", (own,)), ("batch", ())):
+        shown = add_findings(replace(question, pool=pool), {decision.id: [own]}, ())
+        assert (shown.findings, shown.has_new_finding) == (expected, bool(expected))

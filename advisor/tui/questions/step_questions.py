@@ -49,7 +49,7 @@ def group_findings_by_decision(evaluation: Evaluation) -> dict[str, list[Finding
     """Return the findings by the ID of the question that resolves them, worst first."""
     groups: dict[str, list[Finding]] = {}
     for finding in evaluation.findings.fired:
-        path = finding.path and find_finding_field(finding, evaluation.design)
+        path = find_finding_field(finding, evaluation.design)
         if path and (decision := decisions.find_decision_by_path(path)):
             groups.setdefault(decision.id, []).append(finding)
     return groups

@@ -10,6 +10,7 @@ import yaml
 from advisor.actions.editing.manual_changes import WAITS, ManualChangeError, describe_confirmations
 from advisor.actions.editing.updated_design import update_design
 from advisor.actions.editing.verified_edit import VerifiedEdit
+from advisor.formats.cloudformation.sibling_copies import copy_resource
 from advisor.formats.editing.concurrent_edits import list_changed_values
 from advisor.formats.editing.group_copies import Identity, relabel, remove_keys
 from advisor.model import paths
@@ -340,3 +341,18 @@ def test_the_same_error_in_another_node_group_is_new():
 
     assert list_rejections(read(1, 80), read(1, 1)) == [("web-1a", "web-1b")]
     assert list_rejections(read(1, 80), read(1, 90)) == []
+
+
+def test_the_owners_control_plane_subnets_are_pinned_in_place():
+    own = "control_plane_subnet_ids = module.vpc.public_subnets"
+    text = re.sub(r"(?m)^( *)subnet_ids", rf"\1{own}\n\1subnet_ids", clusters.MODULES, count=1)
+    added = [line for line in list_lines(plan_answers(text, **ZONES), "+") if "slice" in line]
+    assert added == ["control_plane_subnet_ids = slice(module.vpc.public_subnets, 0, 2)"]
+
+
+def test_a_copied_auto_scaling_group_leaves_the_az_of_its_sibling():
+    exported = {"Properties": {"VPCZoneIdentifier": ["subnet-a"]}}
+    stated = {"Properties": {**exported["Properties"], "AvailabilityZones": [A], "Cooldown": "60"}}
+    wanted = {"Properties": {"VPCZoneIdentifier": ["subnet-b"]}}
+    copy = copy_resource(stated, exported, wanted, "WebBGroup")
+    assert copy["Properties"] == {"VPCZoneIdentifier": ["subnet-b"], "Cooldown": "60"}

@@ -134,3 +134,22 @@ def test_moving_to_another_zone_adds_none():
 )
 def test_a_copy_is_named_like_its_sibling(name, zone, expected):
     assert rename_for_zone(name, A, zone, (name, "etcd-02")) == expected
+
+
+def test_a_new_zone_gets_neither_a_tiny_subnet_nor_one_for_the_control_plane():
+    def plan(vpc_cidr, *cidrs):
+        roles = ["private", "private", "cluster"]
+        listed = [
+            {"zone": zone, "role": role, "cidr": cidr}
+            for zone, role, cidr in zip((A, B, B), roles, cidrs, strict=False)
+        ]
+        changes = {"network.vpc_cidr": vpc_cidr, "network.subnets": listed}
+        design = paths.replace(read_files(clusters.MODULES).design, changes)
+        return [(each.role, each.cidr) for each in plan_added_subnets(design, [C])]
+
+    halves = ("10.0.0.0/17", "10.0.128.0/18", "10.0.192.0/28")
+    assert plan("10.0.0.0/16", *halves) == [("private", "10.0.224.0/19")]
+    assert plan("10.0.0.0/24", "10.0.0.0/25", "10.0.0.128/26", "10.0.0.192/27") == [
+        ("private", "10.0.0.224/27")
+    ]
+    assert plan("10.0.0.0/25", "10.0.0.0/26", "10.0.0.64/27", "10.0.0.96/28") == []
