@@ -302,7 +302,7 @@ def list_irreversible_answers(design: Design) -> dict[Decision, str]:
         or _label_known_value(decision, design, decision.path)
         for decision in decisions.list_offered_decisions(design)
         if is_irreversible(design, decision.path)
-        and (decision.pool or decisions.get_answer(decision, design) is not None)
+        and (decision.pool or decisions.get_answer(decision, design) not in (None, (), []))
     }
 
 

@@ -214,7 +214,7 @@ def list_start_items(
     found = [
         StartItem(
             StartItemKind.RECOVERY,
-            each.origin or (_get_recovery_name(each) if reads_designs else "…"),
+            _name_recovery(each, reads_designs=reads_designs),
             format_relative_time(each.saved_at, now),
             recovery=each,
             entry=entries.get(each.origin),
@@ -304,8 +304,12 @@ def _describe_copies(copies: Sequence[StartItem], clusters: Sequence[StartItem])
     return ""
 
 
-def _get_recovery_name(recovery: RecoveredDesign) -> str:
-    """Return the display name for work that was never saved."""
+def _name_recovery(recovery: RecoveredDesign, *, reads_designs: bool) -> str:
+    """Return the name of the saved design that was edited, or else that of the cluster."""
+    if recovery.origin and Path(recovery.origin).name != DESIGN_FILE:
+        return recovery.origin
+    if not reads_designs:
+        return "…"
     try:
         return recovery.design().name
     except AdvisorError:

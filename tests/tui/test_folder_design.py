@@ -10,11 +10,13 @@ import pytest
 from textual.dom import DOMNode
 
 from advisor import api
+from advisor.actions.loading.folder_design import read_folder_of
 from advisor.actions.local_clusters import LocalCluster
 from advisor.errors import NotFoundError, StorageError
 from advisor.formats.input_files import DESIGN_FILE
 from advisor.inputs import InputOptions, resolve
-from advisor.model.documents.document import read_design
+from advisor.model import paths
+from advisor.model.documents.document import read_design, write_design
 from advisor.recommend.answers.applying import get_question
 from advisor.tui.application.app import AdvisorApp
 from advisor.tui.application.startup import prepare_wizard
@@ -125,6 +127,7 @@ def test_another_tool_gets_its_own_folder_and_the_session_follows(open_folder, e
     work.storage.note_folder_export(other, (other / DESIGN_FILE).read_bytes())
     assert (work.origin, work.is_saved) == (str(other / DESIGN_FILE), True)
     assert work.session.running_design.provisioner.tool == "terraform"
+    assert work.undo() == "", "the earlier tool's design belongs to the earlier folder"
     work.apply({RETENTION: 400}, "Retention")
     work.storage.save(work.origin)
     assert read_files(FOLDER) == before
@@ -272,6 +275,10 @@ async def test_the_question_whether_the_cluster_exists_withdraws_a_yes(prepare, 
         await user.wait_for_export()
         screen = await user.press("w", then="Write this change")
         assert "because the cluster was not created" in screen
+        await user.press("enter", then="Written")
+        assert "delete .k8s-advisor-new-cluster" in " ".join(
+            user.export.reviewer.review.outcome.notes
+        )
     assert open_folder().find_unsettled_folder() is not None
 
 
@@ -291,3 +298,26 @@ def test_a_preset_or_unsaved_work_is_not_the_file_of_its_name():
     assert preset.reference == "dev"
     assert not is_stored_as(preset, "dev")
     assert replace(preset, origin=StartItemKind.RECOVERY, recovery=object()).reference == ""
+
+
+def test_a_no_does_not_outlast_an_interrupt(open_folder, prepare):
+    work = open_folder()
+    settle(work, False)
+    work.apply({RETENTION: 400}, "Retention")
+    work.storage.close_keeping_recovery()
+    opening = prepare(None)
+    (item, *_) = list_start_items(opening.store, opening.recoveries, datetime.now(UTC))
+    resumed = OpenDesign.from_recovery(DOMNode(), opening, item.recovery)
+    assert (item.name, resumed.storage.resumes(item.recovery)) == ("shop", True)
+    assert settle(resumed, False)
+    resumed.storage.save(resumed.origin)
+    assert read_design(FILE.read_bytes(), "shop").origin.exists
+
+
+def test_a_design_file_for_another_tool_is_not_exported_over_the_folder(prepare):
+    design = read_design(FILE.read_bytes(), "shop")
+    assert read_folder_of(FILE).export_command.endswith(f"eksctl {FOLDER}/ -o {FOLDER}/")
+    FILE.write_text(write_design(paths.replace(design, OTHER_TOOL)))
+    assert read_folder_of(FILE).export_command.endswith(
+        f"terraform {FOLDER}/ -o clusters/shop-terraform/"
+    )

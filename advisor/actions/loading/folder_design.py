@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -67,7 +68,15 @@ class FolderDesign:
     @property
     def export_command(self) -> str:
         """The command that brings the files up to date."""
-        return format_export_command(self.record.target, self.folder.path)
+        return self.format_update_command(self.current)
+
+    def format_update_command(self, design: Design) -> str:
+        """Return the command that exports the folder's ``design``. Another tool gets its own."""
+        path, tool = self.folder.path, design.provisioner.tool
+        if tool is self.record.design.provisioner.tool:
+            return format_export_command(self.record.target, path)
+        beside = Path(os.path.normpath(path / os.pardir / f"{design.name}-{tool}"))
+        return f"k8s-advisor export {tool} {_quote_folder(path)} -o {_quote_folder(beside)}"
 
     def describe_editing_in_place(self) -> str:
         """Tell someone who has taken a copy of the design where the original is."""

@@ -334,7 +334,7 @@ def _print_folder_notes(
         screen = detect_screen(stderr=True)
         print_status("\n".join(format_derivation(offer, target.reference, screen)))
     if session.design != cluster.design:
-        print_status(f"To update the files, run: {folder.export_command}")
+        print_status(f"To update the files, run: {folder.format_update_command(session.design)}")
 
 
 def _print_routing_offer(

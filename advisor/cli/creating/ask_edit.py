@@ -59,8 +59,8 @@ def apply_answers(
 
 def print_new_cluster_warning(session: Session, fields: Collection[str]) -> None:
     """Warn that the running cluster cannot take the changes of ``fields``, if there are any."""
-    if fields:
-        running, design = session.running_design, session.design
+    running, design = session.running_design, session.design
+    if fields and running and running.name == design.name:  # a renamed copy is another cluster
         text = recommendations.describe_irreversible_changes(running, design, fields)
         print_status(f"Warning: {lower_first_word(text)}")
 

@@ -119,8 +119,8 @@ DECISIONS: Final = (
         input=Input.MANY,
         options_from="zones",
         one_way=(
-            "A node group can use a new AZ only if that has a subnet, which eksctl cannot add to "
-            "a VPC that it created."
+            "A new AZ needs a subnet. That takes a new cluster if eksctl created the VPC, or if it "
+            "would move the EKS control plane."
         ),
         source="AZ-003",
     ),

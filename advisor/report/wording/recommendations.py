@@ -114,8 +114,8 @@ def describe_irreversible_changes(
     old, new = _name_control_plane(running), _name_control_plane(after)
     if old != new and not set(fields).isdisjoint(CONTROL_PLANE_FIELDS):
         return f"This needs a new cluster. One that runs {old} cannot change to {new}."
-    titles = ", ".join(dict.fromkeys(map(name_field, fields)))
-    return f"This needs a new cluster. A running one cannot take the change of: {titles}."
+    titles = join_words([f'"{title}"' for title in dict.fromkeys(map(name_field, fields))])
+    return f"This needs a new cluster. A running one cannot change {titles} in this way."
 
 
 def _name_control_plane(design: Design) -> str:

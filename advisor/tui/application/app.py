@@ -265,7 +265,8 @@ class AdvisorApp(StartingApp):
         from advisor.tui.screens.design import DesignScreen
 
         self.work = work
-        work.storage.may_overwrite = work.origin in self._designs.copies
+        # A read-only session overwrites nothing, and says so.
+        work.storage.may_overwrite = self.opening.read_only or work.origin in self._designs.copies
         work.ask_whether_created = partial(self._ask_whether_created, work)
         work.announce_defaults()
         self._rollouts.append((work.design.name, work.original.rollouts))

@@ -88,7 +88,8 @@ def render_displaced_answers(row: OptionRow | None, width: int, height: int) -> 
     ]
     if not texts:
         return []
-    texts = [f"Also changes {texts[0]}", *texts[1:]]
+    texts = [*(f"{text};" for text in texts[:-1]), texts[-1]]
+    texts[0] = f"Also changes {texts[0]}"
     return fit_phrases([Content.styled(text, WARNING) for text in texts], width, height)
 
 

@@ -130,6 +130,10 @@ class DesignStorage:
         """Whether the design was saved or recovered, so that it may have a remembered place."""
         return bool(self._work.origin) or self._recovered is not None
 
+    def resumes(self, recovery: RecoveredDesign) -> bool:
+        """Return whether the design is that unsaved work."""
+        return self._recovered is not None and self._recovered.id == recovery.id
+
     def _locate(self, reference: str) -> Path:
         if is_path(reference):
             return Path(reference).expanduser()
@@ -225,13 +229,18 @@ class DesignStorage:
         return saved
 
     def _prepare_for_own_folder(self, design: Design) -> Design:
-        """A folder keeps its tool. It also counts as created again, so that no "not yet" lasts."""
+        """A folder keeps its tool."""
         if self.has_left_folder_tool:
             raise StorageError(
                 "The files in this folder are for another tool.",
                 hint="Save the design under a new name, or export it to its own folder.",
             )
-        return update_origin(design, exists=True) if self._work.opened.origin.exists else design
+        return self._restore_existence(design)
+
+    def _restore_existence(self, design: Design) -> Design:
+        """A folder's design counts as created whenever it is stored, so that no "not yet" lasts."""
+        is_created = self._own_export is not None and self._own_export.current.origin.exists
+        return update_origin(design, exists=True) if is_created else design
 
     def _link_to_written_folder(self, saved: SavedDesignFile) -> None:
         """Let a later session find the folder that was written before the design had a file."""
@@ -322,6 +331,8 @@ class DesignStorage:
             self._read_own_export()
         elif self.own_folder:  # the earlier folder stays as it is
             name = str(file) if file.parent != Path() else f"./{file}"
+            self._work.session.continue_with(self._work.design)  # no undo leads back to that one
+            self._work.opened = self._work.design
             self.move_to(SavedDesignFile(name, file, compute_digest(design_data)))
         elif self._work.origin or self._get_source():
             if self.saved_file and not self._work.is_saved:
@@ -381,7 +392,7 @@ class DesignStorage:
             self._autosave.discard()
         else:
             design = self._store_source_copy(self._work.design, self._store.folder)
-            design = self._locate_source_from(design, self._work.origin)
+            design = self._restore_existence(self._locate_source_from(design, self._work.origin))
             self._autosave.write(design, origin=self._work.origin, digest=self._digest or "")
 
     def delete_recovery_file(self) -> None:

@@ -179,10 +179,10 @@ class OpenDesign(DesignEdits):
     def find_unsettled_folder(self) -> LinkedFolder | None:
         """Return the design's exported folder, if its cluster may or may not have been created."""
         storage = self.storage
-        if storage.uncreated_folder or is_imported(self.design):
+        if is_imported(self.design):
             return None
         if not self.design.origin.exists:
-            return storage.find_folder()
+            return None if storage.uncreated_folder else storage.find_folder()
         # The design of every folder counts as created until the user has been asked.
         folder = storage.own_folder
         return None if folder is None or storage.is_known_as_created(folder) else folder

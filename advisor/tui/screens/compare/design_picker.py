@@ -262,6 +262,8 @@ def _is_subject(item: StartItem, work: OpenDesign | None, first: StartItem | Non
     """Return whether ``item`` is ``first``, or the open design while that has no changes."""
     if work is None:
         return first is not None and item.id == first.id
+    if item.recovery is not None:
+        return work.storage.resumes(item.recovery)
     if not work.is_saved:
         return False
     if work.origin:

@@ -30,6 +30,7 @@ from advisor.actions.export.plan import (
     plan_export,
 )
 from advisor.actions.export.tool_choice import describe_target
+from advisor.actions.export_history.changes import NEW_CLUSTER_FILE
 from advisor.errors import AdvisorError, StorageError
 from advisor.formats.exporting.folder import README, find_first_step, list_creation_steps
 from advisor.formats.steps.lines import Command
@@ -71,6 +72,10 @@ if TYPE_CHECKING:
 
 DOWNLOADED: Final = "Files downloaded"
 UNCHANGED: Final = "Nothing to write"
+_GUARDED: Final = (
+    "In case the earlier export was deployed, the folder now only creates a new cluster. If it was "
+    f"not, delete {NEW_CLUSTER_FILE} and export again, which restores the steps for changes."
+)
 _MOST_COMMANDS_IN_TEXT: Final = 2
 _LONGEST_RENDER_SECONDS: Final = 120
 
@@ -164,8 +169,8 @@ async def write_export(
             case FolderExport(folder=planned):
                 update, export = planned.update, planned.update.export
                 notes += describe_changed_files(update)
-                if not (update.is_uncreated and update.new_cluster_reasons):
-                    notes += describe_changes(update)
+                is_guarded = update.is_uncreated and update.new_cluster_reasons
+                notes += [_GUARDED] if is_guarded else describe_changes(update)
                 notes += describe_existing_files(path, update.written)
                 if not await write_folder(app, planned, work):
                     return None

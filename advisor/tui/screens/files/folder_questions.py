@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
 from advisor.errors import AdvisorError
@@ -33,7 +34,8 @@ async def ask_whether_created(app: App[Any], work: OpenDesign, folder: LinkedFol
     differences = "" if work.design.origin.exists else describe_differences(work, folder)
     if not differences and work.storage.is_known_as_created(folder):
         return True
-    paragraphs = (f"This design was exported to {folder.label}", differences, _REMEMBERED)
+    place = "this folder." if folder.file.path.parent == Path() else folder.label
+    paragraphs = (f"This design was exported to {place}", differences, _REMEMBERED)
     title = f'Was the cluster "{folder.design.name}" created?'
     text = "\n\n".join(filter(None, paragraphs))
     answer = await app.push_screen_wait(Ask(title, text, (_CREATED, _NOT_CREATED)))
