@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from decimal import Decimal
+from itertools import combinations
 from typing import Any, Final, NamedTuple
 
 from advisor import decisions
@@ -18,6 +19,7 @@ from advisor.changes.update_behavior import (
     choose_most_disruptive,
     get_update_behavior,
     is_irreversible,
+    is_irreversible_change,
 )
 from advisor.cost import Category
 from advisor.cost.parts import CostPart, split_costs
@@ -203,7 +205,8 @@ def find_decision_differences(designs: Sequence[Design]) -> tuple[DecisionDiffer
             continue
         answers = tuple(_format_value(decision, design, _identify_value) for design in designs)
         if len(set(answers)) > 1:
-            is_restricted = any(is_irreversible(design, decision.path) for design in designs)
+            pairs = combinations(designs, 2)
+            is_restricted = any(is_irreversible_change(*pair, decision.path) for pair in pairs)
             has_two_answers = len({answer for answer in answers if answer}) > 1
             is_one_way = are_alternatives and is_restricted and has_two_answers
             one_way = decision.one_way if is_one_way else ""

@@ -231,7 +231,7 @@ def test_vcpus_accept_millicores() -> None:
     assert get_option_type("vcpus").convert("2500m", None, None) == 2.5
 
 
-@pytest.mark.parametrize("text", ["", "Gi", "64gb", "500m", "-1Gi", "nan", "1e99"])
+@pytest.mark.parametrize("text", ["", "Gi", "64gx", "500m", "-1Gi", "nan", "1e99"])
 def test_an_invalid_quantity_is_a_usage_error(run: Run, text: str) -> None:
     done = run("propose", "--memory", text)
     assert done.code == 2

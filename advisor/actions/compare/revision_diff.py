@@ -19,7 +19,7 @@ from advisor.changes.update_behavior import (
     choose_most_disruptive,
     classify_field,
     get_update_behavior,
-    is_irreversible,
+    is_irreversible_change,
 )
 from advisor.evaluate import Evaluation, check_design_transition
 from advisor.formats.edit_risks import describe_edit_risks
@@ -356,5 +356,5 @@ def _build_field_change(
     title = path
     if decision is not None:
         title = f"{decision.title} ({group})" if group else decision.title
-    reason = decision.one_way if decision and is_irreversible(designs[0], path) else ""
+    reason = decision.one_way if decision and is_irreversible_change(*designs, path) else ""
     return FieldChange(path, title, old, new, update.behavior, reason, update.instruction)

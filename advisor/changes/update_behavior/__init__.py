@@ -10,6 +10,7 @@ from advisor.changes.update_behavior.classification import (
     classify_node_replacement,
     get_update_behavior,
     is_irreversible,
+    is_irreversible_change,
 )
 from advisor.changes.update_behavior.conditions import is_moved_by_zones
 from advisor.changes.update_behavior.field_update import (
@@ -39,6 +40,7 @@ __all__ = [
     "explain_missing_kops_setting",
     "get_update_behavior",
     "is_irreversible",
+    "is_irreversible_change",
     "is_moved_by_zones",
     "keep_control_plane_zones",
     "restrict_changes_for_running_cluster",

@@ -85,6 +85,15 @@ def is_irreversible(design: Design, path: str) -> bool:
     return False
 
 
+def is_irreversible_change(one: Design, other: Design, path: str) -> bool:
+    """Return whether going from one design to the other, or back, can need a new cluster."""
+    possible = (UpdateBehavior.NEW_CLUSTER, UpdateBehavior.UNKNOWN)
+    return any(
+        is_irreversible(before, path) and get_update_behavior(before, after, path) in possible
+        for before, after in ((one, other), (other, one))
+    )
+
+
 def _matches(row: UpdateRow, change: ChangedField) -> bool:
     return _meets_conditions(row, change, row.conditions)
 

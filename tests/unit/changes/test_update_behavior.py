@@ -11,6 +11,7 @@ from advisor.changes.update_behavior import (
     classify_field,
     get_update_behavior,
     is_irreversible,
+    is_irreversible_change,
 )
 from advisor.changes.update_behavior.table import list_rows
 from advisor.model import paths
@@ -87,6 +88,21 @@ def test_a_question_explains_its_irreversibility_if_the_table_has_such_a_row():
 def test_restriction_of_one_platform_is_not_shown_for_another(path, tools):
     marked = [tool for tool in ("kops", "eksctl") if is_irreversible(load_design(tool), path)]
     assert marked == tools
+
+
+@pytest.mark.parametrize(
+    ("tool", "path", "values", "expected"),
+    [
+        ("kops", "etcd.volume.size_gib", (20, 40), True),
+        ("kops", "etcd.volume.size_gib", (40, 20), True),
+        ("eksctl", "autoscaling.engine", ("none", "cluster-autoscaler"), False),
+        ("eksctl", "network.nat.mode", ("single", "per-zone"), False),
+    ],
+)
+def test_a_difference_is_irreversible_if_one_direction_is(tool, path, values, expected):
+    designs = [paths.replace(load_design(tool), {path: value}) for value in values]
+    assert is_irreversible(designs[0], path)
+    assert is_irreversible_change(*designs, path) is expected
 
 
 def test_kops_settings_name_design_fields():
