@@ -360,7 +360,7 @@ PLAN_FACTS = _declare_facts(
     ("shared_nat_gateways[].name", _STRING, "ID or resource name; empty if it has neither"),
     ("shared_nat_gateways[].zone", _STRING, "empty if it is not known"),
     ("shared_nat_gateways[].zone_count", _INT, "AZs that it serves"),
-    ("egress_is_fixed", _BOOL, "the nodes use existing subnets, whose routes no export changes"),
+    ("egress_is_fixed", _BOOL, "the nodes' subnets and routes are defined outside the files"),
     ("unreached_zones", _LIST, "worker AZs where an internet-facing load balancer has no subnet"),
     ("unreached_zones[]", _STRING, ""),
     ("nat_gateways", _INT, ""),

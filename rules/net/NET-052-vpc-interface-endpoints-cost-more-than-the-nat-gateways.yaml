@@ -6,7 +6,8 @@ applies_to: [any]
 since: 0.1.0
 when: >-
   design.network.node_subnets == "private"
-  && plan.worker_subnets.exists(s, s.egress == "nat-gateway") && !plan.egress_is_fixed
+  && plan.worker_subnets.exists(s, s.egress == "nat-gateway")
+  && (!plan.egress_is_fixed || design.provisioner.tool == "kubeadm" && !has(design.network.vpc_id))
   && bill.endpoints_usd > bill.nat_usd
 message: >-
   VPC interface endpoints cost {dollars(bill.endpoints_usd)}/month, while the NAT gateways that

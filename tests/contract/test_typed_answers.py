@@ -143,8 +143,7 @@ def test_the_commands_agree(question, expected, monkeypatch):
         assert type_at_prompt(question, Terminal(f"{text}\n"), monkeypatch) == value, text
 
 
-@pytest.mark.slow
-@pytest.mark.long(except_first=True)
+@pytest.mark.long
 @pytest.mark.parametrize(("question", "expected"), (AMOUNTS | REGIONS).items())
 def test_the_wizard_agrees_with_the_commands(question, expected, tmp_path):
     assert asyncio.run(type_on_first_screen(question, expected)) == expected
