@@ -7,7 +7,9 @@ since: 0.1.0
 when: >-
   (design.autoscaling.engine == "cluster-autoscaler"
       && design.nodes.pools.exists(p, p.hosts_zonal_volumes && p.name in plan.pools_over_zones))
-  || size(plan.groups_that_strand_volumes) > 0
+  || (design.nodes.pools.exists(p, !(p.kind in ["karpenter", "auto-mode"])
+      && p.name in plan.pools_over_zones
+      && p.desired < size(design.placement.zones)) && size(plan.groups_that_strand_volumes) > 0)
 message: >-
   {named("Node group", design.nodes.pools.filter(p, p.hosts_zonal_volumes && p.name in plan.pools_over_zones
   && (p.name in plan.groups_that_strand_volumes
