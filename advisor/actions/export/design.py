@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from io import BytesIO
@@ -92,6 +93,8 @@ class ExportResult:
     outdated: tuple[str, ...] = ()
     """Values of an imported design that were not written to its file, because they differ from it
     only by how an earlier release of k8s-advisor read it."""
+    original_errors: tuple[Finding, ...] = ()
+    """What ``refused`` would be for the unedited imported file, if ``refused`` has anything."""
     other_errors: tuple[Finding, ...] = ()
     """The errors of the design that do not stop its export, apart from placeholders."""
     guessed_capacity: str = ""
@@ -101,16 +104,10 @@ class ExportResult:
     @property
     def added_errors(self) -> tuple[Finding, ...]:
         """The errors that the imported file did not have. They stop a write-back."""
-        return self._verify_edit().rejections if self._verify_edit else self.refused
-
-    @property
-    def original_errors(self) -> tuple[Finding, ...]:
-        """What ``refused`` would be for the unedited imported file, if ``refused`` has anything."""
-        if not (self.refused and self._verify_edit):
-            return ()
-        edit, added = self._verify_edit(), {error.rule for error in self.added_errors}
-        kept = (error for error in self.refused if error.rule not in added)
-        return (*kept, *filter(edit.is_rejection, edit.resolved_findings))
+        if self._verify_edit:
+            return self._verify_edit().rejections
+        # A caller built this result, so there are no files to verify.
+        return tuple(error for error in self.refused if not _is_known(error, self.original_errors))
 
     @property
     def version_warnings(self) -> tuple[str, ...]:
@@ -220,8 +217,23 @@ def _export_cluster(cluster: Cluster, target: str, tool_version: str | None) -> 
     result = export_imported_design(target, design, original, context.catalog, generate)
     if original.text is None:
         return result
-    verify = partial(_verify_export, cluster, original.text, result.text)
-    return replace(result, _verify_edit=cache(verify))
+    verify = cache(partial(_verify_export, cluster, original.text, result.text))
+    known: tuple[Finding, ...] = ()
+    if result.refused:
+        with suppress(AdvisorError):  # a write-back reports files that cannot be verified
+            known = _list_original_errors(result.refused, verify())
+    return replace(result, original_errors=known, _verify_edit=verify)
+
+
+def _list_original_errors(refused: Sequence[Finding], edit: VerifiedEdit) -> tuple[Finding, ...]:
+    added = {error.rule for error in edit.rejections}
+    kept = (error for error in refused if error.rule not in added)
+    return (*kept, *filter(edit.is_rejection, edit.resolved_findings))
+
+
+def _is_known(error: Finding, known: Sequence[Finding]) -> bool:
+    """Return whether a ``known`` finding of the same rule covers all that ``error`` names."""
+    return any(error.rule == old.rule and set(error.elements) <= set(old.elements) for old in known)
 
 
 def _verify_export(cluster: Cluster, original: str, edited: str) -> VerifiedEdit:

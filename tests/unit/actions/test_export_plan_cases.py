@@ -68,3 +68,13 @@ def test_only_the_file_of_an_import_becomes_its_new_base(monkeypatch, tmp_path):
     assert plan.plan_new_base(imported, own) is base
     assert plan.plan_new_base(imported, other) is None
     assert plan.plan_new_base(SimpleNamespace(source=None), own) is None
+
+
+def test_a_result_takes_the_errors_of_the_unedited_file():
+    known = SimpleNamespace(rule="NET-046", elements=("a",))
+    wider = SimpleNamespace(rule="NET-046", elements=("a", "b"))
+    other = SimpleNamespace(rule="LB-007", elements=("a",))
+    arguments = (presets.load("dev"), Export("kops", "", ()), (known, wider, other))
+    result = ExportResult(*arguments, original_errors=(known,))
+    assert result == ExportResult(*arguments, "", (), (), (known,))
+    assert result.added_errors == (wider, other)
