@@ -19,8 +19,9 @@ from typing import Any, Final
 
 from advisor import presets
 from advisor.catalog import bundled
-from advisor.formats.kops.checks.catalogue import RELEASES
-from advisor.formats.kops.releases import VERSIONS
+from advisor.model import paths
+from advisor.model.design import Design
+from advisor.model.vocabulary import Tool
 from advisor.plan.kubernetes_version import choose_kubernetes_version
 from advisor.versions import parse_major_minor
 
@@ -86,10 +87,6 @@ def _check_kops(version: str, data: Path) -> Iterator[str]:
     keys = {row["key"] for row in rows if row.get("version") in earlier}
     if missing := sorted(keys - {row["key"] for row in rows if row.get("version") == version}):
         yield f"limits.json: add {', '.join(missing)}"
-    if version not in RELEASES:
-        yield "advisor/formats/kops/checks/catalogue.py: add the release to RELEASES"
-    if version not in VERSIONS:
-        yield "advisor/formats/kops/releases.py: add the release to VERSIONS"
 
 
 def _check_presets(version: str) -> Iterator[str]:
@@ -101,10 +98,23 @@ def _check_presets(version: str) -> Iterator[str]:
     for key in ("kubernetes.recommended", "kops.default_release"):
         if _is_older(catalog.limit(key).text, version):
             yield f"limits.json: raise {key}"
+    if not catalog.limits.find("kubeadm.reviewed_patch", version):
+        yield "limits.json: add kubeadm.reviewed_patch"
     for name in presets.names():
         is_historical = name[0].isdigit()
-        if not is_historical and _is_older(presets.load(name).kubernetes.version, version):
-            yield f"advisor/presets/{name}.yaml: raise the versions"
+        if not is_historical and (fields := _list_older_fields(presets.load(name), version)):
+            yield f"advisor/presets/{name}.yaml: raise {', '.join(fields)}"
+
+
+def _list_older_fields(preset: Design, version: str) -> list[str]:
+    """Return the version fields of a preset that are too old for Kubernetes ``version``."""
+    needed = {"kubernetes.version": version, "autoscaling.cluster_autoscaler.version": version}
+    if preset.provisioner.tool == Tool.KOPS:
+        needed["provisioner.version"] = version
+    if karpenter := bundled().limits.find("karpenter.minimum", version):
+        needed["autoscaling.karpenter.version"] = karpenter.text
+    stated = {path: paths.get(preset, path) for path in needed}
+    return [path for path, value in stated.items() if value and _is_older(value, needed[path])]
 
 
 def _is_in_calendar(component: str, version: str, data: Path) -> bool:

@@ -24,7 +24,7 @@ Keys by prefix (``@`` marks keys that have one value per version):
   node_local_dns (also .ipv6), default_non_masquerade_cidr, containerd_min, etcd_least_iops,
   etcd_io2.iops_per_gib, instance_lifetime_min_seconds, etcd_backup_interval_minutes,
   etcd_backup_retention_days; @kops minor: default_containerd, default_runc, runc_checksums,
-  cilium, karpenter; image.al2023 / .debian .amd64 / .arm64
+  reviewed_patch, cilium, karpenter; image.al2023 / .debian .amd64 / .arm64
 - ``eksctl.*``: default_kubernetes, default_root_gib, default_root_type, default_group_size,
   default_instance_type, default_imds_hop_limit, default_vpc_cidr, gp3_min_iops, gp3_max_iops,
   gp3_min_throughput_mibps, gp3_max_throughput_mibps, max_instance_types, al2_refused_from,
@@ -33,7 +33,7 @@ Keys by prefix (``@`` marks keys that have one value per version):
   vpc_min_prefix, vpc_max_prefix, max_subnets, max_group_tags, min_instance_lifetime_seconds;
   space-separated lists: regions, log_retention_days
 - ``kubeadm.*``: default_cluster_name, default_service_cidr, default_node_mask, api_from.v1beta3 /
-  .v1beta4, api_until.v1beta1 / .v1beta2 / .v1beta3
+  .v1beta4, api_until.v1beta1 / .v1beta2 / .v1beta3, reviewed_patch @kubeadm minor
 - ``kube_aws.*``: default_cluster_name, default_kubernetes, default_vpc_cidr, default_subnet_cidr,
   default_pod_cidr, default_service_cidr, default_open_cidr, default_count,
   default_instance_type.controller / .etcd / .worker, default_root_gib, default_root_type,

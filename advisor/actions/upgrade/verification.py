@@ -20,6 +20,7 @@ from advisor.actions.upgrade.removed_options import detect_removed_options
 from advisor.actions.upgrade.source import UpgradeSource
 from advisor.changes import EditFacts, LossKind, list_losses
 from advisor.formats.input_files import InputFile, Role
+from advisor.formats.kops.releases import BASELINE_RELEASE
 from advisor.formats.registry import get_reader
 from advisor.formats.yaml.documents import parse_documents
 from advisor.formats.yaml.splice import NotMergedError
@@ -46,7 +47,7 @@ def verify_steps(
         AdvisorError: A step's files are invalid or do not set its Kubernetes version.
     """
     original = previous = _open_source(cluster, source)
-    oldest = parse_major_minor(cluster.context.catalog.limit("kops.default_release").text)
+    oldest = parse_major_minor(BASELINE_RELEASE)
     # An early step can make an interim fix, such as an AMI that a later step replaces again.
     fixed = [change for change in plan.met if change.rung is not None]
     unfixed = _find_unfixed_changes(

@@ -48,6 +48,12 @@ def check_versions_are_known(design: Design, catalog: Catalog) -> None:
         )
 
 
+def list_tool_releases(tool: Tool, default: str, catalog: Catalog) -> tuple[str, ...]:
+    """Return the releases of kops or kubeadm that an export can target, with ``default`` first."""
+    reviewed = catalog.limits.by_version(f"{tool}.reviewed_patch")
+    return (default, *(release for release in reviewed if release != default))
+
+
 def choose_tool_release(design: Design, tool: Tool, known: Sequence[str]) -> str:
     """Return the ``tool`` release that the design sets if it is ``known``, else ``known[0]``."""
     stated = design.provisioner.version if design.provisioner.tool == tool else None

@@ -1,6 +1,6 @@
 """Export, import and validate kops manifests (``kops.k8s.io/v1alpha2``).
 
-Exports target kops 1.36 and avoid the pitfalls found in the validation and model code of 1.36.2.
+Exports avoid the pitfalls found in the validation and model code of kops 1.36.2.
 
 Imports follow kops 1.36.2, and 1.37.0 where it differs. An omitted field gets the default from the
 kops conversion, cloudup and model packages, which can differ from what ``kops create cluster``

@@ -167,8 +167,8 @@ def _build_pod_network_coverage(draft: KopsExportContext) -> CoverageTable:
     chosen = get_exported_cni(design)
     vpc = pods_use_vpc_addresses(design)
     retired = not_expressible(
-        f"kops 1.36 does not support the requested CNI; the export uses {chosen}. Changing the "
-        f"CNI requires a new cluster"
+        f"kops {draft.kops} does not support the requested CNI; the export uses {chosen}. "
+        f"Changing the CNI requires a new cluster"
     )
     return {
         "network.cni": only_when(

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from advisor.durations import parse_duration_seconds
 from advisor.formats.import_result import LocatedDocumentError, Place
+from advisor.formats.kops.releases import BASELINE_RELEASE
 from advisor.formats.reader_context import DesignRecorder, DocumentView, ImportContext
 from advisor.formats.yaml.documents import Tree
 from advisor.model.sections.infrastructure import Placement
@@ -221,9 +222,6 @@ def _get_default_group_subnets(
 
 # Import state
 
-_FALLBACK_RELEASE: Final = "1.36"
-"""The release whose defaults apply if the catalog has none for the requested release."""
-
 
 @dataclass(frozen=True, slots=True)
 class KopsImportContext(ImportContext[DocumentView]):
@@ -246,7 +244,7 @@ class KopsImportContext(ImportContext[DocumentView]):
         """Return a kops default from the catalog as a plain value."""
         limits = self.catalog.limits
         found = (
-            limits.find(key, self.release) or limits.find(key, _FALLBACK_RELEASE) or limits.get(key)
+            limits.find(key, self.release) or limits.find(key, BASELINE_RELEASE) or limits.get(key)
         )
         return found.integer if isinstance(found.value, int) else found.text
 

@@ -6,9 +6,10 @@ import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
-from advisor.formats.exporting.versions import choose_tool_release
+from advisor.catalog import Catalog, bundled
+from advisor.formats.exporting.versions import choose_tool_release, list_tool_releases
 from advisor.formats.import_result import Diagnostic, Place
 from advisor.formats.importing.key_suggestions import Fields, ToolSchema
 from advisor.formats.yaml.documents import ParsedDocuments, Tree
@@ -19,15 +20,20 @@ from advisor.resources import find_bundled_directory
 from advisor.rules import Severity
 from advisor.versions import parse_version
 
-if TYPE_CHECKING:
-    from advisor.catalog import Catalog
+
+def get_default_release(catalog: Catalog) -> str:
+    """Return the release to assume if neither a design nor a manifest names one."""
+    return catalog.limit("kops.default_release").text
 
 
-WRITTEN_FOR: Final = "1.36"
+WRITTEN_FOR: Final = get_default_release(bundled())
 """The kops release that exports target by default."""
 
-VERSIONS: Final = (WRITTEN_FOR, "1.37")
-"""Releases whose code the exports were validated against: 1.36.2, and 1.37.0 (2026-11-09)."""
+VERSIONS: Final = list_tool_releases(Tool.KOPS, WRITTEN_FOR, bundled())
+"""The releases whose code the exports were validated against, the default first."""
+
+BASELINE_RELEASE: Final = min(VERSIONS, key=parse_version)
+"""The release that the reader and the checks were derived from. Later ones are exceptions to it."""
 
 
 def select_export_release(design: Design) -> str:
@@ -141,11 +147,6 @@ def _build_unknown_field_diagnostic(place: Place, remedy: str, rename: str = "")
 _HEADER: Final = re.compile(r"# Cluster \S+ for kops (\d{1,3}\.\d{1,3}),")
 """Matches the first line of an export's header."""
 _KUBERNETES: Final = re.compile(r"v?(\d{1,3}\.\d{1,3})(?:\.\d+)?(?:[-+].*)?")
-
-
-def get_default_release(catalog: Catalog) -> str:
-    """Return the release to assume if a manifest gives no indication."""
-    return catalog.limit("kops.default_release").text
 
 
 def detect_release(foreign: ParsedDocuments, catalog: Catalog) -> str:

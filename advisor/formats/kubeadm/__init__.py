@@ -13,12 +13,13 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
-from advisor.catalog import Catalog
+from advisor.catalog import Catalog, bundled
 from advisor.errors import UnsupportedControlPlaneError
 from advisor.formats.coverage import Coverage, assess
 from advisor.formats.exporting.comments import Documents
 from advisor.formats.exporting.result import Export, ExportFile
 from advisor.formats.exporting.storage_class import build_storage_class
+from advisor.formats.exporting.versions import list_tool_releases
 from advisor.formats.exporting.yaml_documents import CompanionFile, build_yaml_export
 from advisor.formats.import_result import Diagnostic, ImportedField
 from advisor.formats.kubeadm import cluster as etcd
@@ -36,15 +37,16 @@ from advisor.formats.kubeadm.draft import KubeadmDraft, has_dedicated_etcd, list
 from advisor.formats.kubeadm.infrastructure import report_required_infrastructure
 from advisor.formats.yaml.documents import ParsedDocuments, Tree
 from advisor.model.design import Design
+from advisor.model.vocabulary import Tool
 
 if TYPE_CHECKING:
     from advisor.formats.exporting.bundle_model.routing import Routing
     from advisor.formats.kubeadm.configurations import Titles
 
-WRITTEN_FOR: Final = "1.36"
+WRITTEN_FOR: Final = bundled().limit("kubernetes.recommended").text
 """The kubeadm release that the files target."""
 
-VERSIONS: Final = (WRITTEN_FOR,)
+VERSIONS: Final = list_tool_releases(Tool.KUBEADM, WRITTEN_FOR, bundled())
 
 
 def export(design: Design, catalog: Catalog, routing: Routing | None = None) -> Export:

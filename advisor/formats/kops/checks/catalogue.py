@@ -6,23 +6,19 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from advisor.catalog import bundled
 from advisor.formats.import_result import Diagnostic, Place
 from advisor.formats.importing.file_checks import (
     CheckDefinitions,
     CheckOutcome,
     render_check_tables,
 )
+from advisor.formats.kops.releases import BASELINE_RELEASE
 from advisor.rules import Severity
 from advisor.versions import parse_version
 
-RELEASE: Final = "1.36.2"
-"""The kops release that these checks were derived from."""
-
-KOPS: Final = RELEASE.rpartition(".")[0]
-"""The minor version of ``RELEASE``. Its patch releases are assumed to validate alike."""
-
-RELEASES: Final = {KOPS: RELEASE, "1.37": "1.37.0"}
-"""The kops minor versions whose source was reviewed, mapped to the reviewed patch release."""
+RELEASE: Final = bundled().limit("kops.reviewed_patch", BASELINE_RELEASE).text
+"""The patch release that these checks were derived from. Others are assumed to validate alike."""
 
 ENTRIES: Final = CheckDefinitions(
     "kops",
@@ -45,7 +41,7 @@ ENTRIES: Final = CheckDefinitions(
 
 def build_diagnostic(number: int, place: Place, message: str, remedy: str) -> Diagnostic:
     """Build the finding of check ``number`` for ``place``."""
-    return ENTRIES.by_number[number].diagnostic(place, message, remedy, KOPS)
+    return ENTRIES.by_number[number].diagnostic(place, message, remedy, BASELINE_RELEASE)
 
 
 def adjust_severity_for_release(release: str, found: Diagnostic) -> Diagnostic:

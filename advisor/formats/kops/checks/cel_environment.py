@@ -17,7 +17,7 @@ from advisor.formats.importing.file_checks import (
     format_value,
 )
 from advisor.formats.kops.checks import parsers
-from advisor.formats.kops.checks.catalogue import ENTRIES, KOPS
+from advisor.formats.kops.checks.catalogue import ENTRIES
 from advisor.formats.kops.checks.decoding import (
     API_SERVER,
     BASTION,
@@ -35,7 +35,7 @@ from advisor.formats.kops.checks.parsers import (
     parse_tolerant_semver,
 )
 from advisor.formats.kops.checks.searches import SEARCHES, subnet_type_supports_egress
-from advisor.formats.kops.releases import load_field_types
+from advisor.formats.kops.releases import BASELINE_RELEASE, load_field_types
 from advisor.model.values.cidrs import networks_overlap
 from advisor.model.values.labels import (
     is_dns_subdomain,
@@ -175,7 +175,9 @@ def run_declared_checks(cluster: DecodedKopsCluster) -> Iterator[Diagnostic]:
     for check, place, message, remedy in DECLARED_CHECKS.run_checks(
         cluster, tree, _build_check_variables(cluster, tree)
     ):
-        yield check.diagnostic(_to_document_location(cluster, place), message, remedy, KOPS)
+        yield check.diagnostic(
+            _to_document_location(cluster, place), message, remedy, BASELINE_RELEASE
+        )
 
 
 def _to_document_location(cluster: DecodedKopsCluster, place: Place) -> Place:
@@ -212,7 +214,7 @@ def _build_check_variables(cluster: DecodedKopsCluster, tree: Tree) -> Tree:
         },
         "region": zones[0][:-1] if zones else "",
         "limit": {
-            "cilium": limit("kops.cilium", KOPS).text,
+            "cilium": limit("kops.cilium", BASELINE_RELEASE).text,
             "containerd": limit("kops.containerd_min").text,
             "etcd": cluster.etcd_default,
             "runc": runc.text.split() if runc else [],

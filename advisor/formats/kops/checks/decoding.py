@@ -11,7 +11,7 @@ from advisor.catalog import Catalog
 from advisor.durations import parse_duration_seconds
 from advisor.formats.import_result import Diagnostic, Place
 from advisor.formats.importing.file_checks import describe_value_type, format_value
-from advisor.formats.kops.checks.catalogue import KOPS, build_diagnostic
+from advisor.formats.kops.checks.catalogue import build_diagnostic
 from advisor.formats.kops.checks.parsers import (
     Network,
     Version,
@@ -21,7 +21,7 @@ from advisor.formats.kops.checks.parsers import (
     parse_semver,
     parse_tolerant_semver,
 )
-from advisor.formats.kops.releases import load_field_types
+from advisor.formats.kops.releases import BASELINE_RELEASE, load_field_types
 from advisor.formats.yaml.documents import Tree
 from advisor.model.parse import PathPart
 from advisor.versions import parse_major_minor
@@ -230,20 +230,20 @@ class DecodedKopsCluster:
     def etcd_default(self) -> str:
         """The etcd version that kops uses by default."""
         found = self.version
-        stated = f"{found[0]}.{found[1]}" if found else KOPS
+        stated = f"{found[0]}.{found[1]}" if found else BASELINE_RELEASE
         fact = self.catalog.limits.find("kops.etcd_version", stated)
-        usual = (fact or self.catalog.limit("kops.etcd_version", KOPS)).text
+        usual = (fact or self.catalog.limit("kops.etcd_version", BASELINE_RELEASE)).text
         return self._find_later_etcd(stated) or usual
 
     def _find_later_etcd(self, kubernetes: str) -> str:
-        """Return the etcd version of a kops release that is later than ``KOPS``, or ""."""
-        if self.release == KOPS:  # the usual case needs no table of releases
+        """Return the etcd version of a kops release that is later than the baseline, or ""."""
+        if self.release == BASELINE_RELEASE:  # the usual case needs no table of releases
             return ""
         own = (parse_tolerant_semver(self.release) or ())[:2]
         later = (
             release.etcd_for(kubernetes)
             for release in self.catalog.upgrades.kops
-            if parse_major_minor(release.kops) == own > parse_major_minor(KOPS)
+            if parse_major_minor(release.kops) == own > parse_major_minor(BASELINE_RELEASE)
         )
         return next(later, "")
 

@@ -10,7 +10,6 @@ from decimal import Decimal
 from typing import Any, Final
 
 from advisor.formats.importing.file_checks import CheckMatch, format_value
-from advisor.formats.kops.checks.catalogue import RELEASES
 from advisor.formats.kops.checks.decoding import (
     API_SERVER,
     CONTROL_PLANE,
@@ -56,10 +55,9 @@ def find_unsupported_kubernetes_version(cluster: DecodedKopsCluster) -> Iterator
             },
         )
         return
-    oldest, own = (
-        parse_tolerant_semver(known.minimum),
-        parse_tolerant_semver(RELEASES.get(known.kops, known.kops)),
-    )
+    patch = catalog.limits.find("kops.reviewed_patch", known.kops)
+    oldest = parse_tolerant_semver(known.minimum)
+    own = parse_tolerant_semver(patch.text if patch else known.kops)
     assert oldest is not None
     assert own is not None
     refused = (own[0], own[1] + 1, own[2])

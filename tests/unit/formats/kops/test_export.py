@@ -15,8 +15,6 @@ from ruamel.yaml import YAML
 from advisor import __version__
 from advisor.catalog.snapshot import bundled
 from advisor.errors import ExportError
-from advisor.formats.kops import WRITTEN_FOR
-from advisor.formats.kops.checks.catalogue import KOPS
 from advisor.formats.writing import export
 from advisor.model.design import Design
 from advisor.model.paths import replace
@@ -596,7 +594,3 @@ def test_managed_control_plane_is_refused() -> None:
         export("kops", load("eks-standard"), CATALOG)
     assert "control_plane.managed" in caught.value.message
     assert caught.value.hint
-
-
-def test_exports_rules_and_checks_mean_the_same_release() -> None:
-    assert CATALOG.limit("kops.default_release").text == WRITTEN_FOR == KOPS
