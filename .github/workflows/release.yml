@@ -14,9 +14,14 @@ jobs:
 
   full:
     uses: ./.github/workflows/full.yml
+    with:
+      require-default-oracles: true
+
+  wheel:
+    uses: ./.github/workflows/wheel.yml
 
   draft:
-    needs: [test, full]
+    needs: [test, full, wheel]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

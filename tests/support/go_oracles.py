@@ -191,7 +191,14 @@ def build_oracle(name: str) -> Path:
 
 
 def build_default_oracles() -> None:
-    """Build what CI uses, and warn of each oracle that is refused."""
+    """Build what CI uses, and warn of each oracle that is refused.
+
+    With ``REQUIRE_DEFAULT_ORACLES=1``, which a release sets, a refusal is an error instead.
+    """
+    refused = list(filter(find_refused_module, _OPTIONAL_ORACLES))
+    if refused and os.environ.get("REQUIRE_DEFAULT_ORACLES", "") not in ("", "0"):
+        hint = "A release needs these checks. Set GOPROXY to a proxy that serves the modules."
+        sys.exit("\n".join([*map(describe_refusal, refused), hint]))
     eksctl, kops = f"eksctl-{select_eksctl_release()}", f"kops-{select_kops_release()}"
     for name in (eksctl, kops):
         build_oracle(name)
@@ -199,7 +206,7 @@ def build_default_oracles() -> None:
         "eksctl-0.230": "eksctl 0.215 checks the exports instead.",
         "kops-1.36": "kops 1.37 checks the exports instead.",
     }
-    for name in filter(find_refused_module, _OPTIONAL_ORACLES):
+    for name in refused:
         sys.stderr.write(f"WARNING: {describe_refusal(name)} {consequences[name]}\n")
 
 

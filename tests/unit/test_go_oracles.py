@@ -4,6 +4,7 @@ from subprocess import CompletedProcess
 
 import pytest
 
+from advisor.formats import eksctl, kops
 from tests.support import go_oracles
 
 EKSCTL = "github.com/weaveworks/eksctl"
@@ -60,3 +61,36 @@ def test_without_any_eksctl_release_the_tests_fail(monkeypatch, tmp_path):
     with pytest.raises(BaseException, match="403 Forbidden") as raised:  # a skip is no Exception
         go_oracles.build_oracle.__wrapped__("eksctl-0.215")
     assert raised.type is AssertionError
+
+
+@pytest.fixture
+def built(monkeypatch):
+    """The oracles that are built, none of which is compiled."""
+    names = []
+    monkeypatch.setattr(go_oracles, "build_oracle", names.append)
+    return names
+
+
+def refuse_oracle(monkeypatch, refused):
+    find = {refused: "example.com/log@v1.0.0"}.get
+    monkeypatch.setattr(go_oracles, "find_refused_module", find)
+
+
+@pytest.mark.parametrize("refused", ["eksctl-0.230", "kops-1.36"])
+def test_ci_falls_back_with_a_warning_but_a_release_fails(monkeypatch, capsys, built, refused):
+    refuse_oracle(monkeypatch, refused)
+    monkeypatch.setenv("REQUIRE_DEFAULT_ORACLES", "0")
+    go_oracles.build_default_oracles()
+    assert len(set(built) - {refused}) == 2
+    assert capsys.readouterr().err.startswith(f"WARNING: The {refused} oracle")
+
+    monkeypatch.setenv("REQUIRE_DEFAULT_ORACLES", "1")
+    with pytest.raises(SystemExit, match=f"The {refused} oracle cannot be built"):
+        go_oracles.build_default_oracles()
+
+
+def test_a_release_is_checked_with_the_default_releases_of_exports(monkeypatch, built):
+    refuse_oracle(monkeypatch, None)
+    monkeypatch.setenv("REQUIRE_DEFAULT_ORACLES", "1")
+    go_oracles.build_default_oracles()
+    assert built == [f"eksctl-{eksctl.WRITTEN_FOR}", f"kops-{kops.WRITTEN_FOR}"]
