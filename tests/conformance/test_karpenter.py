@@ -226,6 +226,7 @@ def test_planned_node_pool_costs_the_estimate_and_survives_an_az_outage(pods, le
 
 
 _HAS_NO_MARGIN = pytest.mark.xfail(
+    raises=AssertionError,
     strict=True,
     reason="The planned nodes have no margin. Karpenter adds a small node to the first AZ, and two "
     "pods then need a new node when that AZ fails.",
@@ -248,6 +249,7 @@ def test_planned_node_pool_also_protects_an_application_without_a_spread(pods):
 
 
 @pytest.mark.xfail(
+    raises=AssertionError,
     strict=True,
     reason="The count relies on free space of the system nodes, which the add-ons use unevenly. "
     "Karpenter picks the AZ with one node less at random, so the test above can meet this too.",

@@ -16,7 +16,8 @@ pytestmark = [pytest.mark.conformance, pytest.mark.long]
 
 DIFFERENCES = {
     "a numeric feature flag": pytest.mark.xfail(
-        reason="Terragrunt 1.0.6 turns the default into a string, and the reader keeps the number."
+        reason="Terragrunt 1.0.6 turns the default into a string, and the reader keeps the number.",
+        raises=AssertionError,
     ),
 }
 

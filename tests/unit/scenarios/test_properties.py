@@ -76,7 +76,11 @@ def mixes_spot_with_volumes(changes):
     return has_volumes and 0 < changes["nodes.pools[0].spot_percent"] < 100
 
 
-@pytest.mark.xfail(strict=True, reason="the AZ of a volume can be left without an On-Demand node")
+@pytest.mark.xfail(
+    raises=AssertionError,
+    strict=True,
+    reason="the AZ of a volume can be left without an On-Demand node",
+)
 def test_three_azs_are_never_worse_than_one_with_volumes_on_mixed_spot_nodes():
     changes = {
         "workload.applications": [{"name": "db", "replicas": 1, "volume": "ebs", "critical": True}],

@@ -23,6 +23,7 @@ ADDON_MILLICORES = 600
 PODS, PEAK_PODS = 60, 90
 SIZES = (600, 1_000, 1_600, 2_000)
 TIGHT_FIT = pytest.mark.xfail(
+    raises=AssertionError,
     strict=True,
     reason="Six pods leave 90 millicores. Only manifests get the simulation, which needs 24 nodes "
     "instead of 23, and the sizer's margin, which makes it 27.",
