@@ -272,3 +272,13 @@ def test_the_folder_of_a_kops_design_has_the_node_groups_of_its_target(run, targ
     output = run("check", "out").out
     assert "CP-033" in output  # the folder was checked
     assert "NODE-027" not in output
+
+
+@pytest.mark.long(except_first=True)
+@pytest.mark.parametrize("target", ["kubeadm", "cloudformation", "capa", "kops"])
+def test_node_groups_that_the_export_converts_are_no_reason_to_derive_again(run, target):
+    run("propose", "--tool", "kops", "--pods", "20", "--name", "shop")
+    assert run("export", target, "shop-recommended", "-o", "infra/").code == 0
+    again = run("export", target, "infra/", "-o", "infra/")
+    assert again.code == 0
+    assert not re.search("cannot run its workload|The design has errors", again.err)

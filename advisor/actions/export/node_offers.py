@@ -8,6 +8,7 @@ from decimal import Decimal
 from typing import Final, NamedTuple
 
 from advisor.actions.export.folder import FolderUpdate
+from advisor.actions.export.refusals import CORRECTED_BY_EXPORTS
 from advisor.actions.recommend import fix_answers
 from advisor.changes.guards import build_transition
 from advisor.changes.transition import Transition
@@ -138,5 +139,6 @@ def _derive_again(session: Session) -> Evaluation | None:
 
 
 def _list_error_rules(evaluation: Evaluation) -> set[str]:
-    """Return the IDs of the rules that report an error."""
-    return {each.rule for each in evaluation.findings.fired if each.severity is Severity.ERROR}
+    """Return the IDs of the rules that report an error which the exported files have too."""
+    errors = {each.rule for each in evaluation.findings.fired if each.severity is Severity.ERROR}
+    return errors - CORRECTED_BY_EXPORTS
