@@ -39,6 +39,8 @@ sources:
 examples:
   fires:
     - {preset: eks-standard, set: {"nodes.pools[0].kubernetes_version": "1.32"}}
-    - {preset: ha-kops, set: {"nodes.pools[0].kubernetes_version": "1.37"}}
+    - preset: ha-kops
+      set: {kubernetes.version: "1.36", "nodes.pools[0].kubernetes_version": "1.37"}
   quiet:
-    - {preset: eks-standard, set: {"nodes.pools[0].kubernetes_version": "1.33"}}
+    - preset: eks-standard
+      set: {kubernetes.version: "1.36", "nodes.pools[0].kubernetes_version": "1.33"}

@@ -35,5 +35,5 @@ examples:
     - {preset: eks-standard, before: {kubernetes.version: "1.33"}}
     - {preset: ha-kops, set: {kubernetes.version: "1.35"}}
   quiet:
-    - {preset: eks-standard, before: {kubernetes.version: "1.35"}}
+    - {preset: eks-standard, before: {kubernetes.version: "1.35"}, set: {kubernetes.version: "1.36"}}
     - {preset: ha-kops}

@@ -44,7 +44,7 @@ sources:
     seen: 2026-08-22
 examples:
   fires:
-    - {preset: ha-kops, set: {kubernetes.version: "1.37"}}
+    - {preset: ha-kops, set: {kubernetes.version: "1.37", provisioner.version: 1.36.2}}
     - {preset: ha-kops, set: {kubernetes.version: "1.30"}}
     - preset: ha-kops
       set: {kubernetes.version: "1.19", "nodes.pools[workers].runtime": docker}

@@ -32,5 +32,5 @@ examples:
   fires:
     - {preset: ha-kops, set: {kubernetes.version: "1.32"}}
   quiet:
-    - {preset: ha-kops, set: {kubernetes.version: "1.33"}}
+    - {preset: ha-kops, set: {kubernetes.version: "1.33", provisioner.version: 1.36.2}}
     - {preset: ha-kops}

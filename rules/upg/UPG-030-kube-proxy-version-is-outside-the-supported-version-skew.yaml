@@ -53,7 +53,7 @@ examples:
     - preset: eks-standard
       set: {addons.installed: [{name: kube-proxy, version: v1.31.14-eksbuild.2}]}
     - preset: eks-standard
-      set: {addons.installed: [{name: kube-proxy, version: "1.37.0"}]}
+      set: {kubernetes.version: "1.36", addons.installed: [{name: kube-proxy, version: "1.37.0"}]}
     - preset: eks-standard
       set:
         addons.installed: [{name: kube-proxy, version: v1.30.6-eksbuild.3}]

@@ -26,7 +26,11 @@ sources:
     seen: 2026-10
 examples:
   fires:
-    - {preset: spot-saver, at: "2027-06-02", set: {autoscaling.karpenter.version: null}}
+    - preset: spot-saver
+      at: "2027-06-02"
+      set: {kubernetes.version: "1.36", autoscaling.karpenter.version: null}
   quiet:
-    - {preset: spot-saver, at: "2027-06-01", set: {autoscaling.karpenter.version: null}}
+    - preset: spot-saver
+      at: "2027-06-01"
+      set: {kubernetes.version: "1.36", autoscaling.karpenter.version: null}
     - {preset: eks-standard, at: "2027-08-01"}

@@ -10,6 +10,7 @@ import pytest
 
 from advisor import presets
 from advisor.errors import ExitCode
+from advisor.formats import kops
 from advisor.model import paths
 from advisor.model.documents.document import write_design
 from tests.cli.conftest import DESIGN, Done, Run
@@ -214,7 +215,7 @@ def test_same_input_same_bytes(run: Run, command: str) -> None:
 def test_a_design_is_evaluated_by_the_release_that_is_asked_for(run: Run) -> None:
     assert run("check", "ha-kops", "--tool-version", "1.37.2").code == ExitCode.OK
     unknown = run("check", "ha-kops", "--tool-version", "1.20")
-    assert (unknown.code, "1.36, 1.37" in unknown.err) == (ExitCode.USAGE, True)
+    assert (unknown.code, ", ".join(kops.VERSIONS) in unknown.err) == (ExitCode.USAGE, True)
     assert run("check", "ha-kops", "--tool-version", "new").code == ExitCode.USAGE
 
 

@@ -16,6 +16,7 @@ from advisor.store.output_folder import RECORD
 from tests.support.exported_folders import answer_preset, list_text, update_export_directory
 from tests.support.field_edits import compare_files
 from tests.support.formatters import reformat_folder
+from tests.support.versions import NEXT_KUBERNETES
 
 pytestmark = pytest.mark.slow
 
@@ -31,25 +32,27 @@ def export_preset(run, target, preset, changes=None, code=0):
 
 
 def test_a_new_kops_release_replaces_every_node(run):
-    export_preset(run, "kops", "dev")
+    export_preset(run, "kops", "dev", {"kubernetes.version": "1.36", "provisioner.version": "1.36"})
     said = run("export", "kops", "infra", "-o", "infra/", "--tool-version", "1.37").err
     said = " ".join(said.split())
     assert "the only control plane node is replaced; kops 1.37 replaces every node" in said
 
 
 def test_a_new_default_release_of_kops_is_announced(run, monkeypatch):
-    export_preset(run, "kops", "dev", {"provisioner.version": None})
+    unpinned = {"kubernetes.version": "1.36", "provisioner.version": None}
+    monkeypatch.setattr("advisor.formats.kops.releases.VERSIONS", ("1.36", "1.37"))
+    export_preset(run, "kops", "dev", unpinned)
     monkeypatch.setattr("advisor.formats.kops.releases.VERSIONS", ("1.37", "1.36"))
-    assert "kops 1.37 replaces" in export_preset(run, "kops", "dev", {"provisioner.version": None})
+    assert "kops 1.37 replaces" in export_preset(run, "kops", "dev", unpinned)
 
 
 @pytest.mark.long
 def test_check_and_export_name_addons_without_a_release(run):
     assert "no known release" not in export_preset(run, "eksctl", "eks-standard")
-    said = export_preset(run, "eksctl", "eks-standard", {"kubernetes.version": "1.37"})
+    said = export_preset(run, "eksctl", "eks-standard", {"kubernetes.version": NEXT_KUBERNETES})
     assert "Effects: the export neither installs nor upgrades Cluster Autoscaler" in said
     warning = json.loads(run("check", "infra", "--format", "json").out)["input_warnings"][-1]
-    assert "have no known release for Kubernetes 1.37" in warning
+    assert f"have no known release for Kubernetes {NEXT_KUBERNETES}" in warning
     assert warning in said
     assert warning in " ".join(run("check", "design.yaml").out.split())
 

@@ -13,6 +13,7 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.cli.creating import open as open_command
 from advisor.errors import ExitCode
+from advisor.formats import kops
 from advisor.formats import writing as exporters
 from advisor.formats.coverage import State
 from advisor.formats.input_files import DESIGN_FILE
@@ -133,6 +134,7 @@ def test_another_release_refuses_what_it_dropped(run: Run) -> None:
     tree = yaml.safe_load(run("designs", "show", "ha-kops").out)
     classic = {"api_load_balancer": "clb", "dns": "public", "dns_zone": "example.com"}
     tree["control_plane"] |= classic
+    tree["kubernetes"]["version"] = tree["provisioner"]["version"] = "1.36"
     Path("classic.yaml").write_text(yaml.safe_dump(tree), encoding="utf-8")
     assert run("export", "kops", "./classic.yaml").code == ExitCode.OK
     done = run("export", "kops", "./classic.yaml", "--tool-version", "1.37")
@@ -155,7 +157,7 @@ def test_a_release_that_nothing_is_written_for(run: Run) -> None:
     done = run("export", "kops", "ha-kops", "--tool-version", "1.20")
     assert done.code == ExitCode.USAGE
     assert "1.20" in done.err
-    assert "1.36, 1.37" in done.err
+    assert ", ".join(kops.VERSIONS) in done.err
 
 
 @pytest.mark.slow

@@ -10,8 +10,10 @@ import pytest
 import yaml
 
 from advisor import presets
+from advisor.catalog import bundled
 from advisor.model import paths
 from advisor.model.documents.document import write_design
+from advisor.versions import parse_major_minor
 from tests.cli.test_terraform import MAIN
 from tests.support.running_clusters import KOPS_1_30
 from tests.support.step_scripts import read_scripts
@@ -130,9 +132,18 @@ def test_version_is_never_assumed(run):
     assert "already sets Kubernetes 1.34" in run("upgrade", "old.yaml", "--from", "1.33").err
 
 
+def write_upgradable_design(preset, changes=()):
+    """Write a preset one minor version behind the newest that EKS has released."""
+    newest = bundled().calendar.versions("eks")[-1]
+    major, minor = parse_major_minor(newest)
+    behind = {"kubernetes.version": f"{major}.{minor - 1}", **dict(changes)}
+    Path("design.yaml").write_text(
+        write_design(paths.replace(presets.load(preset), behind)), "utf-8"
+    )
+
+
 def test_commands_for_a_design_name_the_exported_node_groups(run):
-    design = paths.replace(presets.load("eks-standard"), {"provisioner.tool": "eksctl"})
-    Path("design.yaml").write_text(write_design(design), "utf-8")
+    write_upgradable_design("eks-standard", {"provisioner.tool": "eksctl"})
     exported = yaml.safe_load(run("export", "eksctl", "design.yaml").out)
     out = read_scripts(run("upgrade", "-v", "design.yaml").out)
     commands = printed(out, "eksctl")
@@ -144,7 +155,8 @@ def test_commands_for_a_design_name_the_exported_node_groups(run):
 
 
 def test_cluster_api_upgrades_the_control_plane_before_the_workers(run):
-    run("export", "capa", "ha-kops", "-o", "capi.yaml")
+    write_upgradable_design("ha-kops")
+    run("export", "capa", "design.yaml", "-o", "capi.yaml")
     step = json.loads(run("upgrade", "capi.yaml", "--format", "json").out)["steps"][0]
     patch, wait, read, _, apply = map(shlex.split, list_calls(step["commands"])[:5])
     version = f"v{step['version']}"
@@ -173,9 +185,10 @@ def test_addon_that_a_kops_manifest_pins_is_a_manual_step(run):
 
 
 def test_max_surge_is_suggested_only_if_it_saves_time(run):
+    write_upgradable_design("ha-kops")
     found = re.search(
         r"takes (\d+) minutes instead of (\d+)",
-        " ".join(run("upgrade", "-v", "ha-kops").out.split()),
+        " ".join(run("upgrade", "-v", "design.yaml").out.split()),
     )
     assert int(found[1]) < int(found[2])
 

@@ -14,6 +14,7 @@ from advisor.upgrade.exported_addons import (
     read_exported_addons,
 )
 from tests.support.exported_folders import answer_preset, write_export_directory
+from tests.support.versions import NEXT_KUBERNETES
 
 
 def write_folder(folder: Path, target="kops", preset="ha-kops", **changes) -> Path:
@@ -81,7 +82,12 @@ def test_nothing_is_read_outside_the_root(tmp_path):
             "1.19.11 for Kubernetes 1.32, then 1.20.5 for Kubernetes 1.33",
         ),
         ("cilium", "1.20.5", "1.36", "It needs no change."),
-        ("cilium", "1.20.5", "1.37", "Check which release supports Kubernetes 1.37"),
+        (
+            "cilium",
+            "1.20.5",
+            NEXT_KUBERNETES,
+            f"Check which release supports Kubernetes {NEXT_KUBERNETES}",
+        ),
         ("cilium", "", "1.32", "Check which release supports Kubernetes 1.32"),
         ("gateway-api-crds", "v1.3.0", "1.36", "It needs no change."),
     ],

@@ -29,6 +29,7 @@ from tests.support.fake_tools.call import Call, ToolError
 from tests.support.oracles import cfn_lint
 from tests.support.pasting import join_block, read_blocks
 from tests.support.programs import require_program
+from tests.support.versions import KOPS_RELEASE, KUBERNETES, NEXT_KUBERNETES
 
 pytestmark = pytest.mark.conformance
 
@@ -283,7 +284,11 @@ def test_preflight_reports_the_account(folder: ExportedFolder, variables, messag
 @pytest.mark.parametrize(
     ("variable", "version", "message"),
     [
-        ("FAKE_KOPS_VERSION", "1.35.1", "kops is version 1.35. Install version 1.36 or later."),
+        (
+            "FAKE_KOPS_VERSION",
+            "1.35.1",
+            f"kops is version 1.35. Install version {KOPS_RELEASE} or later.",
+        ),
         ("FAKE_HELM_VERSION", "v3.7.2+g663a896", "helm is version 3.7. Install version 3.8"),
         ("FAKE_KUBECTL_VERSION", "v1.9.0", "kubectl is version 1.9."),
         ("FAKE_AWS_VERSION", "1.45.11", "aws is version 1.45."),
@@ -301,10 +306,13 @@ def test_preflight_warns_about_a_version_that_it_cannot_read(folder: ExportedFol
     assert "Cannot read the version of helm" in run.output
 
 
-@pytest.mark.parametrize(("version", "warns"), [("v1.34.3", True), ("v1.37.0", False)])
+@pytest.mark.parametrize(
+    ("version", "warns"), [("v1.34.3", True), (f"v{NEXT_KUBERNETES}.0", False)]
+)
 def test_preflight_warns_about_kubectl_skew(folder: ExportedFolder, version, warns) -> None:
     run = folder.run("preflight.sh", FAKE_KUBECTL_VERSION=version)
-    assert (run.code, "is not supported with Kubernetes 1.36" in run.output) == (0, warns)
+    warning = f"is not supported with Kubernetes {KUBERNETES}"
+    assert (run.code, warning in run.output) == (0, warns)
 
 
 def test_the_karpenter_upgrade_applies_only_crds(folder: ExportedFolder, tmp_path: Path) -> None:

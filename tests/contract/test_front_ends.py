@@ -18,6 +18,7 @@ from tests.cli import conftest as cli
 from tests.cli.test_terraform import MAIN
 from tests.support import terraform_plans as plans
 from tests.support.dates import TODAY
+from tests.support.versions import KUBERNETES
 from tests.unit.formats.kube_aws.test_import import CLUSTER as KUBE_AWS
 
 home, run = cli.home, cli.run
@@ -222,7 +223,7 @@ def test_a_wrong_name_for_the_only_cluster_is_rejected(command, run):
 @pytest.mark.parametrize("index", [0, 1])
 def test_editing_one_cluster_equals_editing_it_in_a_separate_file(command, index, run):
     template = exported("kops").replace("encryptedVolume: true", "encryptedVolume: false")
-    template = template.replace("1.36.", "1.35.")
+    template = template.replace(f"{KUBERNETES}.", "1.35.")
     texts = [template.replace("ha-kops", name) for name in ("blue", "green")]
     Path("both.yaml").write_text("---\n".join(texts), encoding="utf-8")
     Path("one.yaml").write_text(texts[index], encoding="utf-8")

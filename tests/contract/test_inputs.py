@@ -123,7 +123,7 @@ severity: {severity}
 area: team
 applies_to: [any]
 since: 0.1.0
-when: '{condition} && design.kubernetes.version != "1.36"'
+when: '{condition} && !version_at_least(design.kubernetes.version, "1.36")'
 message: The version is not the newest.
 why: The team runs one version.
 remedy: Upgrade.

@@ -13,6 +13,7 @@ from tests.support.dates import TODAY
 from tests.support.existing_clusters import KOPS
 from tests.support.tables import named_cases
 from tests.support.terraform_roots import import_root
+from tests.support.versions import KOPS_RELEASE
 from tests.unit.formats.aws.test_worker_subnets import ROOT
 
 RULES = RuleBook.bundled(bundled())
@@ -185,5 +186,5 @@ def test_kops_release_is_unknown_unless_it_is_named(version, known, rule, outcom
 
 def test_findings_name_the_assumed_kops_release():
     messages = {f.rule: f.message for f in check(read_kops("1.32.9"), date(2027, 8, 1)).fired}
-    assert "kops 1.36" in messages["UPG-010"]
+    assert f"kops {KOPS_RELEASE}" in messages["UPG-010"]
     assert messages["ETCD-012"].startswith("etcd 3.5 reached")

@@ -15,6 +15,7 @@ from tests.support.fake_tools.aws_cli import AwsCommand
 from tests.support.fake_tools.call import Call, ToolError, parse_flags
 from tests.support.fake_tools.node_groups import FakeNodeGroups, NodeGroup
 from tests.support.fake_tools.toolbox import PUBLIC_ADDRESS
+from tests.support.versions import KOPS_PATCH
 
 _MAPPINGS = "iamidentitymappings.iamauthenticator.k8s.aws"
 _GLOBAL_FLAGS = "--name= --state="
@@ -305,4 +306,4 @@ def _list_owners(spec: dict[str, Any]) -> list[str]:
 
 
 def _get_release(call: Call) -> str:
-    return call.settings.get("FAKE_KOPS_VERSION", "1.36.2")
+    return call.settings.get("FAKE_KOPS_VERSION", KOPS_PATCH)

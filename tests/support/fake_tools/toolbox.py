@@ -14,6 +14,7 @@ from tests.support.fake_tools.aws import FakeAws
 from tests.support.fake_tools.call import Call, ToolError
 from tests.support.fake_tools.helm import FakeHelm
 from tests.support.fake_tools.kubectl import FakeKubectl
+from tests.support.versions import KOPS_PATCH, KUBERNETES
 
 Tool = Callable[[Call], str]
 
@@ -32,7 +33,7 @@ _CURRENT_VERSIONS = {
     "clusterawsadm": "2.13.0",
     "clusterctl": "1.13.6",
     "eksctl": "0.230.0",
-    "kops": "1.36.2",
+    "kops": KOPS_PATCH,
     "terraform": "1.15.0",
     "tofu": "1.12.0",
 }
@@ -128,7 +129,7 @@ def _build_provisioner(name: str) -> Tool:
             return _VERSION_OUTPUTS[name].format(version) + "\n"
         if name == "kops" and call.arguments[-2:] == ["--output", "yaml"]:
             kind = "apiVersion: kops.k8s.io/v1alpha2\nkind: Cluster\nmetadata: {name: it}\n"
-            return f"{kind}spec: {{kubernetesVersion: 1.36.2}}\n"
+            return f"{kind}spec: {{kubernetesVersion: {KUBERNETES}.2}}\n"
         if call.arguments[:2] == ["toolbox", "template"]:
             return "099720109477/ubuntu-noble\n"
         return "looked-up" if call.arguments[0] == "output" else ""

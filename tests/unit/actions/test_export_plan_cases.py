@@ -12,6 +12,8 @@ from advisor.actions.export.file_effects import Count, FileEffects
 from advisor.changes.update_behavior.classification import classify_field
 from advisor.formats.writing import Export
 from advisor.model import paths
+from advisor.versions import next_minor_version
+from tests.support.versions import KOPS_RELEASE
 
 ERRORS = (SimpleNamespace(rule="NET-046", elements=()),)
 
@@ -41,9 +43,9 @@ def test_only_added_errors_stop_a_write_back(
 @pytest.mark.parametrize(
     ("old", "new", "replaces"),
     [
-        (None, "1.37", True),
+        (None, next_minor_version(KOPS_RELEASE), True),
         ("1.36.1", "1.36.2", True),
-        (None, "1.36", False),
+        (None, KOPS_RELEASE, False),
         ("1.36", "1.36.2", False),
     ],
 )

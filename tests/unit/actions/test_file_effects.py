@@ -10,6 +10,7 @@ from advisor.actions.export.file_effects import Count, FileEffects, find_file_ef
 from advisor.catalog import bundled
 from advisor.formats import writing
 from advisor.formats.exporting.folder import list_files_with_readme
+from tests.support.versions import KUBERNETES, NEXT_KUBERNETES
 
 WORKERS = FileEffects(replaced_groups=("workers",))
 NOTHING = FileEffects()
@@ -184,8 +185,8 @@ def test_nodes_that_move_to_a_node_pool_are_not_counted_as_removed():
 )  # fmt: skip
 def test_an_older_kubernetes_version_is_named(preset, target):
     files = export(preset, target)
-    assert compare(files, "1.36", "1.35", preset).older_version.lstrip("v").startswith("1.35")
-    assert not compare(files, "1.36", "1.37", preset).older_version
+    assert compare(files, KUBERNETES, "1.35", preset).older_version.lstrip("v").startswith("1.35")
+    assert not compare(files, KUBERNETES, NEXT_KUBERNETES, preset).older_version
     assert not compare(files, "k8s-advisor", "advisor", preset).older_version
 
 

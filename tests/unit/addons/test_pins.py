@@ -22,7 +22,7 @@ from advisor.upgrade.deadlines import deadlines
 from tests.support.tables import named_cases
 from tests.unit.recommend.sessions import get_context
 
-KARPENTER = {"autoscaling.karpenter.version": None}
+KARPENTER = {"kubernetes.version": "1.36", "autoscaling.karpenter.version": None}
 GATEWAY = {"load_balancing.kind": "nlb", "load_balancing.ingress": "istio"}
 MESH = GATEWAY | {"mesh.kind": "istio", "mesh.mode": "ambient"}
 IMPORTED = {"origin.tool": "eksctl"}

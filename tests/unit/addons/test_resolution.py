@@ -15,6 +15,7 @@ from advisor.addons.target import infer_target
 from advisor.catalog import bundled
 from advisor.errors import AdvisorError
 from advisor.model import paths
+from tests.support.versions import NEXT_KUBERNETES
 
 KUBEADM = {"provisioner.tool": "kubeadm"}
 ANNOTATION = "service.beta.kubernetes.io/aws-load-balancer-"
@@ -70,7 +71,8 @@ def test_karpenter_runs_one_replica_on_a_single_static_node() -> None:
     ],
 )
 def test_karpenter_gets_the_version_of_the_design(stated: str | None, pinned: str) -> None:
-    chart = get_addon("karpenter", "spot-saver", {"autoscaling.karpenter.version": stated}).chart
+    changes = {"kubernetes.version": "1.36", "autoscaling.karpenter.version": stated}
+    chart = get_addon("karpenter", "spot-saver", changes).chart
     assert chart is not None
     assert chart.version == pinned
 
@@ -178,8 +180,11 @@ def test_log_retention_is_rounded_up_to_a_period_that_cloudwatch_accepts() -> No
 
 
 def test_a_kubernetes_version_without_a_known_chart_is_reported() -> None:
-    addon = get_addon("cert-manager", "eks-standard", {"kubernetes.version": "1.37"})
-    assert addon.unsupported == "No release of cert-manager is known to support Kubernetes 1.37."
+    addon = get_addon("cert-manager", "eks-standard", {"kubernetes.version": NEXT_KUBERNETES})
+    assert (
+        addon.unsupported
+        == f"No release of cert-manager is known to support Kubernetes {NEXT_KUBERNETES}."
+    )
     assert (addon.chart, addon.ready, addon.delivers) == (None, (), ())
 
 

@@ -7,6 +7,7 @@ from advisor import presets
 from advisor.catalog import bundled
 from advisor.changes import EditFacts, LossKind, Timeout, list_losses, merge_edit_facts
 from advisor.model.changes import apply_changes
+from tests.support.versions import KUBERNETES
 
 GROUP = "nodes.pools[0]"
 DISKS = {f"{GROUP}.instance_types": ["i4i.2xlarge"]}
@@ -27,7 +28,7 @@ EKS_CASES = {
     "upgraded local disks": (DISKS | {"kubernetes.version": "1.35"}, {"kubernetes.version": "1.36"}, "data version"),
     "disks of a fallback type": ({f"{GROUP}.instance_types": ["m5d.large", "m5.large"]}, {f"{GROUP}.imds.hops": 3}, ""),
     "removed version pin": (PINNED, {f"{GROUP}.kubernetes_version": None}, "version"),
-    "removed pin at the cluster's version": ({f"{GROUP}.kubernetes_version": "1.36"}, {f"{GROUP}.kubernetes_version": None}, ""),
+    "removed pin at the cluster's version": ({f"{GROUP}.kubernetes_version": KUBERNETES}, {f"{GROUP}.kubernetes_version": None}, ""),
     "replaced at a pinned version": (PINNED, SAME_SIZE, "version"),
     "larger limit at a pinned version": (PINNED, {f"{GROUP}.max": 40}, ""),
     "shorter retention": ({}, {"observability.log_retention_days": 7}, "data"),

@@ -16,6 +16,7 @@ from advisor.model.design import Design
 from advisor.report.cost.changes import bill_change_data, bill_change_text
 from advisor.report.layout.screen import Screen
 from tests.support.dates import TODAY
+from tests.support.versions import KUBERNETES
 from tests.unit.evaluations import judged
 from tests.unit.random_designs import REGION, designs
 
@@ -91,7 +92,7 @@ def test_eks_instead_of_masters_of_ones_own() -> None:
     assert "new costs $174.71/month ($2,096.52/year) less than old" in shown
     assert "Control plane $300.78 -> $73.00 -$227.78" in shown
     assert "- control-plane: m6i.large, On-Demand 3 $251.85 -$251.85" in shown
-    assert "+ eks: EKS fee, Kubernetes 1.36 1 $73.00 +$73.00" in shown
+    assert f"+ eks: EKS fee, Kubernetes {KUBERNETES} 1 $73.00 +$73.00" in shown
     assert "etcd $41.27 -> $0.00 -$41.27" in shown
     assert "Worker nodes" not in shown, "what stays the same is only summed up"
     assert "Unchanged line items: $1,981.34/month." in shown

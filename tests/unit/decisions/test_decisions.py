@@ -39,6 +39,7 @@ from advisor.model.vocabulary import (
 )
 from advisor.rules import RuleBook, Severity
 from tests.support.dates import TODAY
+from tests.support.versions import KUBERNETES
 
 ALL: Final = decisions.registry()
 IDS: Final = [decision.id for decision in ALL]
@@ -254,7 +255,7 @@ def test_regions_zones_and_versions_come_from_the_catalog(catalog: Catalog) -> N
     design = presets.load("ha-kops")
     assert set(_values("region", design, catalog)) == set(catalog.region_names())
     assert _values("zones", design, catalog) == list(design.placement.zones)
-    assert _values("kubernetes-version", design, catalog)[0] == "1.36"
+    assert _values("kubernetes-version", design, catalog)[0] == KUBERNETES
     old = presets.load("2018-kops")
     assert "1.10" in _values("kubernetes-version", old, catalog), "what the design has is shown"
 

@@ -21,7 +21,7 @@ RULES = RuleBook.bundled(CATALOG)
 
 def _errors(manifests: Manifests) -> dict[str, Finding]:
     text = yaml.safe_dump_all(manifests).replace("us-test-1", "eu-central-1")
-    imported = importer.import_file(text.encode(), "cluster.yaml", catalog=CATALOG)
+    imported = importer.import_file(text.encode(), "cluster.yaml", catalog=CATALOG, release="1.36")
     evaluation = evaluate(imported.design, CATALOG, RULES, TODAY)
     fired = with_file_findings(evaluation, imported).findings.fired
     return {each.rule: each for each in fired if each.severity is Severity.ERROR}

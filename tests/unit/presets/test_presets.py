@@ -21,6 +21,7 @@ from advisor.model.vocabulary import (
     Tool,
 )
 from advisor.plan.nodes.node_groups import follows_pods
+from tests.support.versions import KOPS_PATCH, KUBERNETES
 
 TALK: Final = ("2016-single-master", "2016-true-ha", "2018-kops", "2018-eks")
 TODAY: Final = ("dev", "ha-kops", "eks-standard", "eks-auto", "eks-private", "spot-saver")
@@ -195,7 +196,7 @@ def test_talk_presets_cite_the_talk_and_own_up_to_additions(name: str) -> None:
 @pytest.mark.parametrize("name", TODAY)
 def test_today_s_presets_are_current_and_closed(name: str) -> None:
     design = _design(name)
-    assert design.kubernetes.version == "1.36"
+    assert design.kubernetes.version == KUBERNETES
     assert "0.0.0.0/0" not in design.control_plane.endpoint.public_cidrs
     assert design.security.ssh_cidrs == ()
     assert design.security.secrets_encryption
@@ -209,7 +210,7 @@ def test_ha_kops_survives_a_zone_and_can_be_restored() -> None:
     assert design.nodes.pools[0].group_per_zone
     assert design.etcd.backup.bucket_versioned
     assert design.etcd.backup.restore_drill_days is not None
-    assert design.provisioner.version == "1.36.2"
+    assert design.provisioner.version == KOPS_PATCH
 
 
 @pytest.mark.parametrize("name", ["eks-standard", "eks-auto", "eks-private", "spot-saver"])

@@ -25,6 +25,7 @@ from advisor.scenarios.definitions import load_scenarios
 from advisor.scenarios.outcomes import Impact
 from advisor.sizing.unschedulable import UnschedulableWorkloadError
 from tests.support.tables import EKS, A, B, build_design, workers
+from tests.support.versions import KUBERNETES
 from tests.unit.recommend.sessions import get_context
 
 CATALOG = bundled()
@@ -46,7 +47,8 @@ TAINTS = [{"key": "dedicated"}]
 
 def kops(*changes):
     """Return a production cluster with 100 pods and three m6i.large workers, after ``changes``."""
-    return build_design({path: value for each in changes for path, value in each.items()})
+    values = {path: value for each in changes for path, value in each.items()}
+    return build_design({"kubernetes.version": KUBERNETES} | values)
 
 
 def eks(*changes):

@@ -27,6 +27,7 @@ from advisor.model.paths import replace
 from advisor.presets import load
 from tests.support.cloudformation_templates import Document, Template, document, refusals
 from tests.support.exported_folders import read_install_script, read_values
+from tests.support.versions import KUBERNETES
 
 CATALOG = bundled()
 GOLDEN = Path(__file__).resolve().parents[3] / "golden" / "cloudformation"
@@ -407,7 +408,7 @@ def test_a_range_that_cannot_be_cut_is_declined(cidr: str) -> None:
 @pytest.mark.slow
 def test_settings_with_unsuitable_defaults_are_explicit() -> None:
     cluster = of().one("EKS::Cluster")
-    assert cluster["Version"] == "1.36"
+    assert cluster["Version"] == KUBERNETES
     assert cluster["UpgradePolicy"] == {"SupportType": "STANDARD"}
     assert cluster["ResourcesVpcConfig"]["PublicAccessCidrs"] == ["203.0.113.0/24"]
     assert cluster["ResourcesVpcConfig"]["EndpointPrivateAccess"] is True

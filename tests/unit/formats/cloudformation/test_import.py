@@ -37,6 +37,7 @@ from tests.support.cloudformation_others import (
 )
 from tests.support.dates import TODAY
 from tests.support.design_corpus import Advice, designs
+from tests.support.versions import KUBERNETES
 from tests.unit.formats.cloudformation.test_export import VARIANTS
 
 CATALOG = bundled()
@@ -134,7 +135,7 @@ def test_every_value_has_its_line() -> None:
     mark = found.locate_field("kubernetes.version")
     assert mark is not None
     line = exported(presets.load("eks-standard")).splitlines()[mark.line - 1]
-    assert line.strip() == 'Default: "1.36"'
+    assert line.strip() == f'Default: "{KUBERNETES}"'
 
 
 # --- templates of others

@@ -25,6 +25,7 @@ from advisor.model.paths import replace
 from advisor.presets import load
 from tests.support.eksctl_configs import Document, config, documents, groups, strangers
 from tests.support.exported_folders import read_install_script, read_values
+from tests.support.versions import KUBERNETES
 
 CATALOG = bundled()
 GOLDEN = Path(__file__).resolve().parents[3] / "golden" / "eksctl"
@@ -207,7 +208,7 @@ def test_a_title_never_leaves_its_comment() -> None:
 
 def test_settings_with_unsuitable_defaults_are_explicit() -> None:
     found = of()
-    assert found["metadata"]["version"] == "1.36"
+    assert found["metadata"]["version"] == KUBERNETES
     assert found["availabilityZones"] == [f"eu-central-1{zone}" for zone in "abc"]
     assert found["upgradePolicy"] == {"supportType": "STANDARD"}
     assert found["vpc"]["nat"] == {"gateway": "HighlyAvailable"}
@@ -545,7 +546,7 @@ def test_karpenter_finds_its_subnets_and_has_oidc() -> None:
     assert found["metadata"]["tags"] == {"karpenter.sh/discovery": "spot-saver"}
     assert found["iam"]["withOIDC"] is True
     assert found["karpenter"] == {
-        "version": "1.14.4",
+        "version": load("spot-saver").autoscaling.karpenter.version,
         "createServiceAccount": True,
         "withSpotInterruptionQueue": True,
     }

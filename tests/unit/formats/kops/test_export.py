@@ -430,7 +430,7 @@ def test_images_fit_the_architecture() -> None:
 
 
 def test_containerd_is_pinned_for_the_whole_cluster_with_a_runc_that_kops_knows() -> None:
-    documents = of({"nodes.pools[0].runtime_version": "2.3.8"})
+    documents = of({"provisioner.version": "1.36", "nodes.pools[0].runtime_version": "2.3.8"})
     assert cluster(documents)["containerd"] == {"version": "2.3.8", "runc": {"version": "1.3.5"}}
     assert "containerd" not in groups(documents, "Node")["workers-eu-central-1a"]
 

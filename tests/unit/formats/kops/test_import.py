@@ -23,6 +23,7 @@ from advisor.plan.layout import control_plane_zones
 from advisor.plan.provisioning import nat_zones
 from advisor.rules import Severity
 from tests.support.findings import render_import_details
+from tests.support.versions import KUBERNETES
 
 CATALOG = bundled()
 
@@ -203,7 +204,7 @@ def test_cluster(changes: dict[str, Any], path: str, value: Any) -> None:
 
 # Absent in a manifest is not what `kops create cluster` would have written.
 ABSENT: list[tuple[str, str, Any]] = [
-    ("kubernetesVersion", "kubernetes.version", "1.36"),
+    ("kubernetesVersion", "kubernetes.version", KUBERNETES),
     ("networkCIDR", "network.vpc_cidr", "172.20.0.0/16"),
     ("networking", "network.cni", "byo"),
     ("topology", "control_plane.dns", "public"),

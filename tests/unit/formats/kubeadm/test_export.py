@@ -21,6 +21,7 @@ from advisor.formats.writing import Export, export
 from advisor.model.paths import replace
 from advisor.presets import load
 from tests.support.exported_folders import list_text, read_install_script, read_values
+from tests.support.versions import KUBERNETES
 
 CATALOG = bundled()
 GOLDEN = Path(__file__).resolve().parents[3] / "golden" / "kubeadm"
@@ -143,7 +144,7 @@ def test_a_name_in_a_zone_needs_the_zone(zone: str | None) -> None:
 
 
 def test_versions_are_full_and_stated_ones_stay() -> None:
-    assert cluster()["kubernetesVersion"].startswith("v1.36.")
+    assert cluster()["kubernetesVersion"].startswith(f"v{KUBERNETES}.")
     assert cluster({"kubernetes.version": "1.35.2"})["kubernetesVersion"] == "v1.35.2"
 
 

@@ -10,10 +10,10 @@ BASE = presets.load("eks-standard")
 
 
 def test_edit_and_answers_are_combined():
-    edited = paths.replace(BASE, {"kubernetes.version": "1.37"})
+    edited = paths.replace(BASE, {"kubernetes.version": "1.34"})
     own = paths.replace(BASE, {"kubernetes.version": "1.35", "goals.monthly_budget_usd": 900})
     merged = merge_designs(BASE, edited, own)
-    assert (merged.kubernetes.version, merged.goals.monthly_budget_usd) == ("1.37", 900)
+    assert (merged.kubernetes.version, merged.goals.monthly_budget_usd) == ("1.34", 900)
 
 
 def test_renamed_node_group_keeps_its_answers():

@@ -20,6 +20,7 @@ from advisor.recommend.ranking.reasons import describe_cost, explain_choice
 from advisor.recommend.ranking.requirements import list_requirements
 from advisor.recommend.ranking.verdict import choose_design
 from tests.support.tables import PUBLIC_NODES, named_cases, workers
+from tests.support.versions import KUBERNETES, NEXT_KUBERNETES
 from tests.unit.recommend.records import (
     ADVICE,
     AUTO_MODE,
@@ -660,11 +661,14 @@ def test_when_to_choose_another_option(value, recommended, condition):
 
 @named_cases(
     "design",
-    {"an older design": OLDER, "a newer import": eks(IMPORTED, {"kubernetes.version": "1.37"})},
+    {
+        "an older design": OLDER,
+        "a newer import": eks(IMPORTED, {"kubernetes.version": NEXT_KUBERNETES}),
+    },
 )
 def test_the_presets_version_is_recommended(design):
     version = build_preference_facts(sketch(1000, design))["recommended_version"]
-    assert version == eks().kubernetes.version
+    assert version == KUBERNETES
 
 
 def test_objectives_are_whole_numbers():
