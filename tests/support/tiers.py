@@ -11,8 +11,13 @@ from typing import Final
 import pytest
 
 MAIN_JOB: Final = (
+    "tests/cli/test_export_again.py",
+    "tests/contract/test_second_export.py",
     "tests/tui/test_tours.py",
-    "tests/unit/availability/",
+    "tests/unit/actions/test_export_notice.py",
+    "tests/unit/actions/test_export_plan_cases.py",
+    "tests/unit/actions/test_folder_cases.py",
+    "tests/unit/actions/test_folder_files.py",
     "tests/unit/cost/",
     "tests/unit/decisions/",
     "tests/unit/formats/cloudformation/",
@@ -22,13 +27,33 @@ MAIN_JOB: Final = (
     "tests/unit/model/",
     "tests/unit/plan/",
     "tests/unit/presets/",
+    "tests/unit/recommend/derivation/test_budget_cases.py",
+    "tests/unit/recommend/derivation/test_budgets.py",
+    "tests/unit/recommend/edits/",
+    "tests/unit/recommend/proposals/",
+    "tests/unit/recommend/ranking/",
     "tests/unit/recommend/test_situations.py",
+    "tests/unit/report/test_comparison_explanation.py",
+    "tests/unit/report/test_comparison_verdict.py",
     "tests/unit/rules/",
     "tests/unit/scenarios/",
     "tests/unit/sizing/",
     "tests/unit/store/",
     "tests/unit/topology/",
 )
+LESS_CENTRAL: Final = (
+    "tests/unit/formats/cloudformation/test_import",
+    "tests/unit/formats/cloudformation/test_restore_script.py",
+    "tests/unit/formats/cloudformation/test_self_managed_edits.py",
+    "tests/unit/formats/eksctl/test_checks.py",
+    "tests/unit/formats/eksctl/test_import",
+    "tests/unit/formats/kops/test_checks.py",
+    "tests/unit/formats/kops/test_import",
+    "tests/unit/formats/kops/test_restore_script.py",
+    "tests/unit/model/test_document_scalars.py",
+    "tests/unit/sizing/test_hardware",
+)
+"""The path prefixes within ``MAIN_JOB`` that CI runs instead, such as checks of existing files."""
 _IS_LONG: Final = pytest.StashKey[bool]()
 
 
@@ -45,6 +70,8 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     """Skip the files outside the main job for its tier, because importing them takes long."""
     if config.getoption("tier") != "main":
         return None
+    if str(collection_path).startswith(tuple(f"{config.rootpath}/{each}" for each in LESS_CENTRAL)):
+        return True
     for name in MAIN_JOB:
         wanted = config.rootpath / name
         if collection_path.is_relative_to(wanted) or wanted.is_relative_to(collection_path):
@@ -78,7 +105,8 @@ def _find_tier(case: pytest.Item) -> str:
     # The methods of a unittest.TestCase do not pass through _mark_cases.
     if case.stash.get(_IS_LONG, case.get_closest_marker("long")):
         return "long"
-    if case.nodeid.startswith(MAIN_JOB) and not case.get_closest_marker("slow"):
+    is_main_job = case.nodeid.startswith(MAIN_JOB) and not case.nodeid.startswith(LESS_CENTRAL)
+    if is_main_job and not case.get_closest_marker("slow"):
         return "main"
     return "ci"
 

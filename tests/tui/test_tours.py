@@ -151,6 +151,7 @@ async def test_problems_of_a_file(start, screens):
     assert tour.text == screens
 
 
+@pytest.mark.slow
 async def test_problems_of_a_design(start, screens):
     async with start("2018-kops", WIDE) as tour:
         await tour.press("2")

@@ -7,10 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.tiers import MAIN_JOB
+from tests.support.tiers import LESS_CENTRAL, MAIN_JOB
 
 ROOT = Path(__file__).parents[2]
 MAIN_FILE, OTHER_FILE = "tests/unit/cost/test_main.py", "tests/unit/cost_causes/test_other.py"
+LESS_CENTRAL_FILE = "tests/unit/formats/kops/test_import_sample.py"
 SAMPLE = """
 def test_fast(): pass
 
@@ -77,6 +78,13 @@ def test_the_main_tier_imports_no_other_file(tmp_path):
 
 
 @pytest.mark.slow
+def test_a_less_central_file_of_the_main_job_runs_in_ci_instead(tmp_path):
+    sources = {MAIN_FILE: "def test_fast(): pass", LESS_CENTRAL_FILE: "def test_import(): pass"}
+    assert collect_tests(tmp_path, sources, "--tier=main") == ["fast"]
+    assert collect_tests(tmp_path, sources, "--tier=ci") == ["import"]
+
+
+@pytest.mark.slow
 def test_a_failed_case_stays_long_when_it_runs_alone(tmp_path):
     assert run_pytest(tmp_path, {OTHER_FILE: SAMPLE}, "--tier=long").returncode == 1
     assert collect_tests(tmp_path, {}, "--tier=long", "--last-failed") == ["table[c]"]
@@ -106,3 +114,4 @@ def test_a_sample_that_loses_a_target_is_an_error(tmp_path, sample):
 
 def test_the_paths_of_the_main_job_exist():
     assert [name for name in MAIN_JOB if not (ROOT / name).exists()] == []
+    assert [prefix for prefix in LESS_CENTRAL if not any(ROOT.glob(f"{prefix}*"))] == []
