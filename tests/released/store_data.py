@@ -137,7 +137,9 @@ def main() -> None:
         with ZipFile(archive, "w", ZIP_DEFLATED) as packed:
             for file in sorted(Path(folder).rglob("*")):
                 name = file.relative_to(folder).as_posix()
-                if file.is_file() and not name.startswith(("home/cache/rules", "home/cache/ans")):
+                # Of the cache, only the refreshed prices are stable.
+                is_rebuilt = name.startswith("home/cache/") and "/prices/" not in name
+                if file.is_file() and not is_rebuilt:
                     packed.writestr(ZipInfo(name), file.read_bytes(), ZIP_DEFLATED)
 
 
