@@ -181,7 +181,9 @@ class Cluster:
             f"Stacks[?contains(StackName, '{self._name}-')].[StackName, StackStatus]"
         )
         addons = {
+            # An update without a configuration keeps the old one, so apply.sh clears it with {}.
             name: eks.describe_addon(**cluster, addonName=name)["addon"].get("configurationValues")
+            or "{}"
             for name in eks.list_addons(**cluster)["addons"]
         }
         groups = [self._describe_group(group) for _, group in sorted(self.list_groups().items())]
