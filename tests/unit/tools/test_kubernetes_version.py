@@ -4,14 +4,41 @@ import re
 
 import pytest
 
-from advisor.catalog import bundled
-from tools.kubernetes_version import DATA, list_missing_data, main
+from advisor import presets
+from advisor.model import paths
+from tests.support.versions import KUBERNETES, NEXT_KUBERNETES
+from tools.kubernetes_version import DATA, _list_older_fields, list_missing_data, main
 
 
 def test_nothing_is_missing_for_the_version_of_the_presets(capsys):
-    version = bundled().limit("kubernetes.recommended").text
-    assert main([version]) == 0
-    assert capsys.readouterr().out == f"Open items for Kubernetes {version}: 0\n"
+    assert main([KUBERNETES]) == 0
+    assert capsys.readouterr().out == f"Open items for Kubernetes {KUBERNETES}: 0\n"
+
+
+def test_defaults_and_presets_follow_once_the_charts_support_the_version(monkeypatch):
+    def list_last_step():
+        return [item for step, item in list_missing_data(NEXT_KUBERNETES) if step == 6]
+
+    assert list_last_step() == []
+    monkeypatch.setattr("advisor.plan.kubernetes_version.list_chart_ranges", lambda _: [])
+    items = list_last_step()
+    assert items[:3] == [
+        "limits.json: raise kubernetes.recommended",
+        "limits.json: raise kops.default_release",
+        "limits.json: add kubeadm.reviewed_patch",
+    ]
+    fields = dict(re.findall(r"advisor/presets/(\S+)\.yaml: raise (.*)", "\n".join(items)))
+    with_autoscaler = "kubernetes.version, autoscaling.cluster_autoscaler.version"
+    assert fields["eks-auto"] == "kubernetes.version"
+    assert fields["eks-standard"] == with_autoscaler
+    assert fields["ha-kops"] == f"{with_autoscaler}, provisioner.version"
+    assert "provisioner.version" not in fields["spot-saver"]
+    assert "2018-kops" not in fields
+
+
+def test_a_preset_with_karpenter_needs_the_release_for_the_version():
+    preset = paths.replace(presets.load("spot-saver"), {"autoscaling.karpenter.version": "1.0.5"})
+    assert _list_older_fields(preset, KUBERNETES) == ["autoscaling.karpenter.version"]
 
 
 def test_unknown_version_lists_every_step_and_every_chart(capsys):
