@@ -10,7 +10,6 @@ encryption. ``RANDOM_DESIGNS`` sets how many random designs go through it.
 from __future__ import annotations
 
 import json
-import re
 import subprocess
 from collections.abc import Mapping
 from pathlib import Path
@@ -25,7 +24,8 @@ from advisor.formats import writing as exporters
 from advisor.formats.writing import ExportFile
 from advisor.model import paths
 from advisor.model.design import Design
-from tests.support.go_oracles import KUBEADM_VERSION, build_oracle
+from tests.support.go_oracles import build_oracle
+from tests.support.oracles import use_installable_version
 from tests.support.programs import require_program
 from tests.support.sample_sizes import sample_size
 from tests.unit.random_designs import designs as any_designs
@@ -116,10 +116,7 @@ def filled_in(text: str) -> str:
     }
     for name, value in secrets.items():
         text = text.replace(f"${{{name}}}", value)
-    # Every kubeadm installs its own minor release and the one before, from the same format.
-    return re.sub(
-        r"(?m)^kubernetesVersion: v1\.(?!35|36).*", f"kubernetesVersion: v{KUBEADM_VERSION}", text
-    )
+    return use_installable_version(text)
 
 
 @pytest.fixture(scope="session")

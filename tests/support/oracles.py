@@ -195,10 +195,15 @@ def kubeadm(exports: Mapping[str, Export], folder: Path) -> dict[str, Verdict]:
 def _filled_in(text: str) -> str:
     for name, value in _ON_A_MACHINE.items():
         text = text.replace(f"${{{name}}}", value)
+    return use_installable_version(text)
+
+
+def use_installable_version(text: str) -> str:
+    """Replace a Kubernetes version that the kubeadm oracle cannot install with its own."""
     # Every kubeadm installs its own minor release and the one before, from the same format.
-    return re.sub(
-        r"(?m)^kubernetesVersion: v1\.(?!35|36).*", f"kubernetesVersion: v{KUBEADM_VERSION}", text
-    )
+    minor = int(KUBEADM_VERSION.split(".")[1])
+    other_version = rf"(?m)^kubernetesVersion: v1\.(?!{minor - 1}|{minor}).*"
+    return re.sub(other_version, f"kubernetesVersion: v{KUBEADM_VERSION}", text)
 
 
 def cloudformation(exports: Mapping[str, Export], folder: Path) -> dict[str, Verdict]:

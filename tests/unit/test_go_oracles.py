@@ -4,7 +4,8 @@ from subprocess import CompletedProcess
 
 import pytest
 
-from advisor.formats import eksctl, kops
+from advisor.catalog import bundled
+from advisor.formats import eksctl, kops, kubeadm
 from tests.support import go_oracles
 
 EKSCTL = "github.com/weaveworks/eksctl"
@@ -94,3 +95,9 @@ def test_a_release_is_checked_with_the_default_releases_of_exports(monkeypatch, 
     monkeypatch.setenv("REQUIRE_DEFAULT_ORACLES", "1")
     go_oracles.build_default_oracles()
     assert built == [f"eksctl-{eksctl.WRITTEN_FOR}", f"kops-{kops.WRITTEN_FOR}"]
+
+
+def test_the_kubeadm_oracle_is_the_release_that_exports_target():
+    reviewed = bundled().limit("kubeadm.reviewed_patch", kubeadm.WRITTEN_FOR).text
+    assert reviewed == go_oracles.KUBEADM_VERSION
+    assert go_oracles.read_pinned_version("kubeadm/go.mod", "k8s.io/kubernetes") == f"v{reviewed}"
