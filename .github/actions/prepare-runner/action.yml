@@ -22,7 +22,10 @@ runs:
           ~/go/pkg/mod
         # The Makefile pins Go, and go_oracles.py has the compiler's flags.
         key: go-${{ inputs.cache }}-${{ hashFiles('tests/conformance/**/*.sum', 'tests/support/go_oracles.py', 'Makefile') }}
-        restore-keys: go-${{ inputs.cache }}-
+        # GitHub drops a cache after 7 unused days, so a weekly job may have to start from another.
+        restore-keys: |
+          go-${{ inputs.cache }}-
+          go-
     - shell: bash
       run: |
         sudo apt-get update -qq
