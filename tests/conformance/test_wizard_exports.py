@@ -25,7 +25,7 @@ JUDGES = {"kops": oracles.kops, "eksctl": oracles.eksctl, "cloudformation": orac
     ("target", "deployments"),
     [
         *((target, 0) for target in JUDGES),
-        ("kops", 5),
+        pytest.param("kops", 5, marks=pytest.mark.long),
         pytest.param("kops", 30, marks=pytest.mark.long),
     ],
 )

@@ -13,9 +13,11 @@ from tests.connections.cases import CASES, Case
 
 RECORDED = json.loads(Path(__file__).with_name("unbroken.json").read_text("utf-8"))
 """By ``TARGET/DESIGN``: the findings and unevaluated rules that an unbroken export may have."""
+ONE_CASE_PER_RULE = list({case.rule: case for case in CASES}.values())
 
 
 @pytest.mark.slow
+@pytest.mark.long(except_for={"case": ONE_CASE_PER_RULE})
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.name)
 def test_broken_connection_does_not_pass(case: Case) -> None:
     unbroken, broken = check_unbroken(case.base), check_edited(case.base, case.edits)

@@ -101,7 +101,7 @@ def test_each_installation_replaces_the_other(tmp_path, target):
     assert "add-on" in running.list_parts()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.needs("kubectl")
 @pytest.mark.parametrize("target", EKS_TARGETS)
 def test_a_resumed_creation_replaces_the_installation_too(tmp_path, target):

@@ -42,14 +42,17 @@ MAIN_JOB: Final = (
     "tests/unit/topology/",
 )
 LESS_CENTRAL: Final = (
+    "tests/unit/formats/cloudformation/test_export_self_managed.py",
     "tests/unit/formats/cloudformation/test_import",
     "tests/unit/formats/cloudformation/test_restore_script.py",
     "tests/unit/formats/cloudformation/test_self_managed_edits.py",
     "tests/unit/formats/eksctl/test_checks.py",
     "tests/unit/formats/eksctl/test_import",
+    "tests/unit/formats/eksctl/test_planner_functions.py",
     "tests/unit/formats/kops/test_checks.py",
     "tests/unit/formats/kops/test_import",
     "tests/unit/formats/kops/test_restore_script.py",
+    "tests/unit/formats/steps/test_receipts.py",
     "tests/unit/model/test_document_scalars.py",
     "tests/unit/sizing/test_hardware",
 )
