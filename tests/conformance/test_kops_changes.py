@@ -33,9 +33,10 @@ ANSWERS = (
 NAME = "shop-recommended"
 EVERY_GROUP = {"control-plane", "workers"}
 REPEATED_WRITE = re.compile(
-    rf"PUT /\?versioning|CreateChangeSet|PUT /{NAME}/(config|cluster-completed|instancegroup/)"
+    r"PUT /\?versioning|CreateChangeSet|PutRolePolicy"
+    rf"|PUT /{NAME}/(config|cluster-completed|instancegroup/)"
 )
-"""Each run stores the manifests, and asks CloudFormation for the difference."""
+"""Each run stores the manifests and our inline policies, and asks CloudFormation for changes."""
 
 
 def run_advisor(root: Path, arguments: str) -> str:
