@@ -109,6 +109,12 @@ def test_each_release_has_its_own_etcd(release: str, version: str, checks: set[s
     assert {each.check for each in found(manifests, release)} == checks
 
 
+@pytest.mark.parametrize(("kubernetes", "etcd"), [("1.33.5", "3.5.31"), ("1.34.1", "3.6.12")])
+def test_the_default_etcd_follows_the_kubernetes_version(kubernetes: str, etcd: str) -> None:
+    edits = {"kubernetesVersion": kubernetes, "etcdClusters.0.version": etcd}
+    assert "KOPS-156" not in ids(CASES[156].manifests(edits))
+
+
 def test_a_version_of_any_length_is_read() -> None:
     manifests = BASES["private"]()
     manifests[0]["spec"]["kubernetesVersion"] = "1." + "9" * 5000
