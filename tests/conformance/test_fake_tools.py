@@ -35,7 +35,8 @@ SETTINGS = {"FAKE_CLUSTER": "", "FAKE_SERVER": "", "FAKE_NODES": "", "AWS_REGION
         ("aws eks wait cluster-active", 252, "required: --name"),
         ("aws s3api put-bucket-replication --bucket b --replication-configuration {}", 252, "Role"),
         ("aws cloudformation describe-stacks --stack-name a", 254, "does not exist"),
-        ("aws iam get-role --role-name a --query Role.ARN --output text", 0, "None"),
+        ("aws iam get-role --role-name a", 254, "NoSuchEntity"),
+        ("aws sts get-caller-identity --query ARN --output text", 0, "None"),
     ],
 )
 def test_wrong_calls_fail(tmp_path: Path, command: str, code: int, message: str) -> None:

@@ -9,7 +9,6 @@ import pytest
 import yaml
 
 from tests.support.exported_folders import ExportedFolder, answer_preset
-from tests.support.fake_tools.aws import fail
 from tests.support.fake_tools.call import Call, ToolError
 from tests.support.pasting import read_blocks
 
@@ -37,7 +36,6 @@ def export_kops(tmp_path: Path, changes: dict) -> ExportedFolder:
         return kops(call)
 
     folder.toolbox.tools["kops"] = start_without_keys
-    folder.toolbox.aws.iam_get_role = lambda command, call: fail(command, "NoSuchEntity", "")
     return folder
 
 

@@ -19,7 +19,6 @@ from advisor.model.design import Design
 from advisor.plan.network.endpoints import add_required_endpoints, endpoint_facts
 from tests.support import oracles
 from tests.support.exported_folders import ExportedFolder, answer_preset
-from tests.support.fake_tools.aws import fail
 from tests.support.oracles import cfn_lint
 from tests.support.pasting import read_blocks
 
@@ -39,7 +38,6 @@ def design() -> Design:
 @pytest.mark.needs("kubectl")
 def test_the_readme_prepares_what_nodes_download(tmp_path: Path, design: Design) -> None:
     folder = ExportedFolder(tmp_path, "kops", design)
-    folder.toolbox.aws.iam_get_role = lambda command, call: fail(command, "NoSuchEntity", "")
     blocks = read_blocks((folder.path / "README.md").read_text())
     run = folder.run_shell(
         " &&\n".join(("./apply.sh --create --yes", *blocks[-2:])), typed="ha-kops\n"

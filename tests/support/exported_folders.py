@@ -117,6 +117,8 @@ class ExportedFolder:
         exported = export(target, design, bundled())
         write_export_directory(exported, self.path)
         self.toolbox.aws.stacks |= _list_cluster_stacks(target, design.name, exported.text)
+        if target == "eksctl" and "karpenter" in yaml.safe_load(exported.text):
+            self.toolbox.aws.iam_roles.add(f"eksctl-{design.name}-iamservice-role")
         if target == "kops":
             self.toolbox.kubectl.updated_on_delete |= _KOPS_UPDATED_ON_DELETE
         self._settings = describe_fake_cluster(target, design)

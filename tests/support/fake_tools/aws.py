@@ -54,7 +54,7 @@ def _get_update_scope(command: AwsCommand) -> tuple[str, str]:
 
 
 class FakeAws:
-    """Keeps buckets, certificates and stacks.
+    """Keeps buckets, certificates, IAM roles and stacks.
 
     A method named after a command, such as ``s3_mb``, answers it. Any other valid command gets a
     response in which each string is ``looked-up``.
@@ -63,6 +63,7 @@ class FakeAws:
     def __init__(self) -> None:
         self.buckets: dict[str, set[str]] = {}
         self.stacks: dict[str, Stack] = {}
+        self.iam_roles: set[str] = set()
         self.parameters_in_ssm: dict[str, str] = {}
         self.quotas: dict[str, int] = {}
         self.zone_numbers = {"a": 1, "b": 2, "c": 4}
@@ -257,6 +258,12 @@ class FakeAws:
         if role in self._created.setdefault("roles", []):
             fail(command, "InvalidInput", "Service role name has been taken in this account")
         self._created["roles"].append(role)
+
+    def iam_get_role(self, command: AwsCommand, call: Call) -> Response:
+        name = command.get("role-name")
+        if name not in self.iam_roles:
+            fail(command, "NoSuchEntity", f"The role with name {name} cannot be found.")
+        return {"Role": {"RoleName": name, "Arn": f"arn:aws:iam::111122223333:role/{name}"}}
 
     def iam_list_open_id_connect_providers(self, command: AwsCommand, call: Call) -> Response:
         return {"OpenIDConnectProviderList": self._created["providers"]}

@@ -58,7 +58,6 @@ class FakeEks(FakeAccessEntries, FakeNodeGroups):
         super().__init__(CREATOR)
         self.operator, self.is_connected = operator, False
         self.cluster: Cluster | None = None
-        self.roles: set[str] = set()
 
     def add_cluster(self, cluster: Cluster, *, is_creator_admin: bool) -> None:
         self.cluster = cluster
@@ -138,7 +137,7 @@ class FakeEks(FakeAccessEntries, FakeNodeGroups):
     def eks_create_access_entry(self, command: AwsCommand, call: Call) -> None:
         self._get_cluster(command)
         role = command.get("principal-arn").rpartition("/")[2]
-        if role.startswith("eksctl-") and role not in self.roles:
+        if role.startswith("eksctl-") and role not in self.iam_roles:
             fail(command, "InvalidParameterException", "The specified principalArn is invalid")
         self.create_entry(command.get("principal-arn"), {})
 

@@ -185,7 +185,7 @@ class FakeEksAccount(FakeEks):
         exports = {name for stack in self.stacks.values() for name in _list_exports(stack.template)}
         if missing := _list_imports(template.tree) - exports:
             return f"No export named {min(missing)} found"
-        if missing := _list_attached_roles(template) - self.roles:
+        if missing := _list_attached_roles(template) - self.iam_roles:
             return f"The role with name {min(missing)} cannot be found"
         if template.of("EKS::PodIdentityAssociation") and not template.of("EKS::Cluster"):
             return "" if self.cluster else "No cluster found"

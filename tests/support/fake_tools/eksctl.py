@@ -138,7 +138,7 @@ class FakeEksctl:
         if "karpenter" in config:
             name = cluster.name
             self._create_stack(self._name_stack("karpenter"))
-            self._account.roles |= {
+            self._account.iam_roles |= {
                 f"eksctl-{name}-iamservice-role",
                 f"eksctl-KarpenterNodeRole-{name}",
             }

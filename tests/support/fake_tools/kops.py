@@ -76,16 +76,10 @@ class FakeKopsAccount(FakeNodeGroups):
         super().__init__()
         self.cluster: KopsCluster | None = None
         self.is_connected = False
-        self.iam_roles: set[str] = set()
         self.role_policies: dict[str, dict[str, str]] = {}
         """The inline policies of each role, without kops's own."""
         self.identity_mappings: dict[str, Any] = {}
         """kops never deletes one."""
-
-    def iam_get_role(self, command: AwsCommand, call: Call) -> Response:
-        if command.get("role-name") not in self.iam_roles:
-            fail(command, "NoSuchEntity", "The role cannot be found.")
-        return {"Role": {"RoleName": command.get("role-name")}}
 
     def iam_put_role_policy(self, command: AwsCommand, call: Call) -> None:
         self.iam_get_role(command, call)
