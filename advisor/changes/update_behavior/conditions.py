@@ -191,6 +191,11 @@ def _changes_eksctl_endpoints(change: ChangedField) -> bool:
     return stays_private and change.changes(_list_eksctl_endpoints)
 
 
+def _is_known_to_lack_nat(change: ChangedField) -> bool:
+    is_unknown = is_assumed(change.before.origin.assumed, "network.nat.mode")
+    return not is_unknown and change.before.network.nat.mode == NatMode.NONE
+
+
 def _relabels_nodes(change: ChangedField) -> bool:
     before, after, on_eks = change.before, change.after, change.before.control_plane.managed
     earlier = {p.name: has_autoscaler_labels(p, before, on_eks=on_eks) for p in before.nodes.pools}
@@ -346,7 +351,7 @@ CLUSTER_CONDITIONS: Final[Mapping[str, Callable[[ChangedField], bool]]] = {
         change.before.control_plane.dns in (ApiDns.PUBLIC, ApiDns.PRIVATE)
     ),
     "eksctl-vpc": _has_eksctl_vpc,
-    "no-nat": lambda change: change.before.network.nat.mode == NatMode.NONE,
+    "no-nat": _is_known_to_lack_nat,
     "plans-subnets": _plans_subnets,
     "has-pod-subnets": lambda change: bool(list_pod_subnets(change.before)),
     "manual-account-settings": _has_manual_account_settings,
