@@ -33,10 +33,9 @@ ANSWERS = (
 NAME = "shop-recommended"
 EVERY_GROUP = {"control-plane", "workers"}
 REPEATED_WRITE = re.compile(
-    r"PUT /\?versioning|CreateChangeSet|PutRolePolicy"
-    rf"|PUT /{NAME}/(config|cluster-completed|instancegroup/)"
+    rf"PUT /\?versioning|CreateChangeSet|PUT /{NAME}/(config|cluster-completed|instancegroup/)"
 )
-"""Each run stores the manifests and our inline policies, and asks CloudFormation for changes."""
+"""Each run stores the manifests, and asks CloudFormation for the difference."""
 
 
 def run_advisor(root: Path, arguments: str) -> str:

@@ -51,6 +51,7 @@ class Account:
         self._moto = DomainDispatcherApplication(create_backend_app)
         self._ec2 = get_backend("ec2")[_ACCOUNT_ID][region]
         self._elb = get_backend("elbv2")[_ACCOUNT_ID][region]
+        self._iam = get_backend("iam")[_ACCOUNT_ID]["aws"]
         self._s3 = get_backend("s3")[_ACCOUNT_ID]["aws"]
         self._lock = threading.Lock()  # moto's backends are not thread-safe
         self.writes: list[str] = []
@@ -66,7 +67,7 @@ class Account:
         action = target or request.values.get("Action") or f"{request.method} {request.full_path}"
         environment = request.environ | {"wsgi.input": BytesIO(body)}
         with self._lock:
-            if not action.startswith(_READS):
+            if not action.startswith(_READS) and not self._repeats_role_policy(action, request):
                 self.writes.append(action)
             response = Response.from_app(self._moto, environment, buffered=True)
             self._provision_load_balancers()
@@ -88,6 +89,17 @@ class Account:
         bucket, _, key = url.removeprefix("s3://").partition("/")
         with self._lock:
             return self._s3.get_object(bucket, key).value.decode()
+
+    def _repeats_role_policy(self, action: str, request: Request) -> bool:
+        """Return whether the request puts an inline policy that the role has, word for word."""
+        if action != "PutRolePolicy":
+            return False
+        values = request.values
+        return any(
+            role.policies.get(values["PolicyName"]) == values["PolicyDocument"]
+            for role in self._iam.get_roles()
+            if role.name == values["RoleName"]
+        )
 
     def _read_tags(self, resource: Any) -> dict[str, str]:
         return dict(self._ec2.tags[resource.id])
