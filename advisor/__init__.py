@@ -6,4 +6,4 @@ packages.
 
 from __future__ import annotations
 
-__version__ = "0.2.0.dev4"
+__version__ = "0.2.0"
