@@ -252,19 +252,25 @@ def _add_resource_type(resource_type: str, create, delete=None) -> type:
     return Resource
 
 
+def _expand_short_attributes(template: str) -> str:
+    return re.sub(r'("Fn::GetAtt": ?)"(\w+)\.(\w+)"', r'\1["\2", "\3"]', template)
+
+
 def _adapt_moto() -> None:
-    parse_template = Stack._parse_template
+    parse_template, has_template = Stack._parse_template, Stack.has_template
 
     def parse_short_attributes(stack: Stack) -> None:
-        stack.template = re.sub(
-            r'("Fn::GetAtt": ?)"(\w+)\.(\w+)"', r'\1["\2", "\3"]', stack.template
-        )
+        stack.template = _expand_short_attributes(stack.template)
         parse_template(stack)
+
+    def has_expanded_template(stack: Stack, template: str) -> bool:
+        """Compare like with like, so that a change set without changes fails, as in AWS."""
+        return has_template(stack, _expand_short_attributes(template))
 
     def set_count_without_instances(group: FakeAutoScalingGroup, count: int) -> None:
         group.desired_capacity = count
 
-    Stack._parse_template = parse_short_attributes
+    Stack._parse_template, Stack.has_template = parse_short_attributes, has_expanded_template
     FakeAutoScalingGroup.set_desired_capacity = set_count_without_instances
 
 
