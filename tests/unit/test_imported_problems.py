@@ -116,7 +116,8 @@ def test_more_kops_zones_are_written_whole_and_decide_no_encryption(load):
     files = ClusterFiles.from_cluster(cluster)
     write_back = plan_write_back(paths.replace(design, fix.values), source, files)
     assert write_back.unwritten == ()
-    assert "control-plane-eu-west-1c" in write_back.diff
+    assert "instanceGroup: control-eu-west-1c" in write_back.diff
+    assert "+  name: control-eu-west-1c" in write_back.diff
     assert "encryptedVolume" not in write_back.diff
 
 
