@@ -23,14 +23,17 @@ HELD_QUESTIONS = {"control-plane", "tool", "etcd-topology"}
 TOOLS = ("kops", "eksctl", "cloudformation", "terraform", "kubeadm")
 SEEDS_BY_KNOWN_FAULT = {
     "A later answer makes a better earlier one possible, which takes a second run.": (
-        25, 40, 65, 110, 152,
+        0, 12, 22, 25, 40, 65, 92, 110, 151, 152,
     ),
     "The user's own node groups do not suit more AZs or the new autoscaler (NODE-001).": (
-        44, 98, 164, 167,
+        26, 164, 167,
     ),
-    "The new node counts leave too little spare capacity (NODE-011, AZ-006).": (62, 89, 154),
+    "The new node counts leave too little spare capacity (NODE-011, AZ-006, WL-020).": (
+        62, 82, 119,
+    ),
     "A standby without internet egress gets no automatic failover (AZ-019).": (158, 196),
 }  # fmt: skip
+"""A new design field changes the random designs. ``--exhaustive`` then shows the new seeds."""
 
 
 def list_problems(evaluation):
@@ -158,7 +161,7 @@ def mark_known_fault(seed):
 
 def pytest_generate_tests(metafunc):
     if "seed" in metafunc.fixturenames:
-        count = 200 if metafunc.config.getoption("exhaustive") else 6
+        count = 200 if metafunc.config.getoption("exhaustive") else 7
         metafunc.parametrize("seed", [mark_known_fault(seed) for seed in range(count)])
 
 
