@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import Counter
-from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -240,27 +239,36 @@ def test_a_node_pool_whose_nodes_are_full_costs_the_estimate_and_survives(at_onc
     assert_cost_and_goal(design, launch_cluster(design, manifests, at_once=at_once))
 
 
-@pytest.mark.parametrize("pods", [100, 250, 500])
-def test_planned_node_pool_also_protects_an_application_without_a_spread(pods):
+_RELIES_ON_SYSTEM_NODES = pytest.mark.xfail(
+    raises=AssertionError,
+    strict=True,
+    reason="The count relies on free space of the system nodes, which the add-ons use unevenly.",
+)
+
+
+def swap_smallest_zone(launch, zone):
+    """Return the launch in which ``zone`` has the fewest nodes. Karpenter picks it at random."""
+    counts = Counter(node["zone"] for node in launch.nodes)
+    smallest = min(counts, key=counts.get)
+    names = {smallest: zone, zone: smallest}
+    nodes = [node | {"zone": names.get(node["zone"], node["zone"])} for node in launch.nodes]
+    return launch._replace(nodes=nodes)
+
+
+@pytest.mark.parametrize(
+    ("pods", "smallest_zone"),
+    [
+        (100, 0),
+        *((250, index) for index in range(3)),
+        *(pytest.param(500, index, marks=_RELIES_ON_SYSTEM_NODES) for index in range(2)),
+        (500, 2),
+    ],
+)
+def test_planned_node_pool_also_protects_an_application_without_a_spread(pods, smallest_zone):
     changes = {"workload.applications": [{"name": "web", "replicas": pods}]}
     design = plan_node_pools(pods, pods / 5, pods * 0.4, changes)
     launch = launch_export(design, [build_deployment("web", pods, "200m", "410Mi")])
-    assert_cost_and_goal(design, launch)
-
-
-@pytest.mark.xfail(
-    raises=AssertionError,
-    strict=True,
-    reason="The count relies on free space of the system nodes, which the add-ons use unevenly. "
-    "Karpenter picks the AZ with one node less at random, so the test above can meet this too.",
-)
-def test_a_node_pool_without_a_spread_survives_whichever_az_has_fewer_nodes():
-    changes = {"workload.applications": [{"name": "web", "replicas": 500}]}
-    design = plan_node_pools(500, 100, 200, changes)
-    workers = design.nodes.pools[-1]
-    zones = (design.placement.zones[::-1] * workers.desired)[: workers.desired]
-    nodes = [{"instanceType": workers.instance_types[0], "zone": zone} for zone in zones]
-    assert list_pending_after_az_outage(design, SimpleNamespace(nodes=nodes)) == []
+    assert_cost_and_goal(design, swap_smallest_zone(launch, design.placement.zones[smallest_zone]))
 
 
 @pytest.mark.parametrize("name", ["spread across AZs", "one service", "many services"])
