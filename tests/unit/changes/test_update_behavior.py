@@ -82,6 +82,7 @@ def test_a_question_explains_its_irreversibility_if_the_table_has_such_a_row():
         ("control_plane.api_scheme", ["kops"]),
         ("network.cni", ["kops", "eksctl"]),
         ("control_plane.endpoint.public", []),
+        ("network.nat.gateway_id", []),
         ("load_balancing.ingress", []),
     ],
 )
