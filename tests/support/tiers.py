@@ -42,6 +42,8 @@ MAIN_JOB: Final = (
     "tests/unit/topology/",
 )
 LESS_CENTRAL: Final = (
+    "tests/unit/decisions/lookup/",
+    "tests/unit/decisions/test_company_notation.py",
     "tests/unit/formats/cloudformation/test_export_self_managed.py",
     "tests/unit/formats/cloudformation/test_import",
     "tests/unit/formats/cloudformation/test_restore_script.py",
@@ -54,6 +56,8 @@ LESS_CENTRAL: Final = (
     "tests/unit/formats/kops/test_restore_script.py",
     "tests/unit/formats/steps/test_receipts.py",
     "tests/unit/model/test_document_scalars.py",
+    "tests/unit/plan/nodes/test_installed_software_cases.py",
+    "tests/unit/rules/test_controls.py",
     "tests/unit/sizing/test_hardware",
 )
 """The path prefixes within ``MAIN_JOB`` that CI runs instead, such as checks of existing files."""
