@@ -75,6 +75,26 @@ def correct_moto() -> None:
     FakeAutoScalingGroup.update = update_group_and_keep_policy
 
 
+def _build_request_handler() -> type:
+    from werkzeug.serving import WSGIRequestHandler
+
+    class BufferedHandler(WSGIRequestHandler):
+        """Sends the headers and the body of a reply together.
+
+        If the headers arrive before its writer has finished, the AWS SDK for Go closes the
+        connection and loses a body that follows. It then retries, but eksctl disables that for STS.
+        """
+
+        wbufsize = -1
+
+        def handle_expect_100(self) -> bool:
+            accepted = super().handle_expect_100()
+            self.wfile.flush()
+            return accepted
+
+    return BufferedHandler
+
+
 def serve_mock_aws(
     eks_in_region: Callable,
     settle: Callable[[], None] = lambda: None,
@@ -108,7 +128,8 @@ def serve_mock_aws(
             return response
 
     logging.getLogger("werkzeug").setLevel(logging.ERROR)
-    server = make_server("127.0.0.1", 0, respond, threaded=True)
+    handler = _build_request_handler()
+    server = make_server("127.0.0.1", 0, respond, threaded=True, request_handler=handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     sys.stdout.write(f"http://127.0.0.1:{server.port}\n")
     sys.stdout.flush()
