@@ -261,7 +261,7 @@ rows:
       eksctl creates and removes NAT gateways only together with the cluster. To keep the cluster,
       change them and the default routes of the private subnets outside eksctl.
     source: eksctl-stack
-  - fields: [network.nat.mode, network.node_subnets]
+  - fields: [network.nat, network.node_subnets]
     tools: [eksctl]
     when: [switches-private-cluster]
     how: new cluster

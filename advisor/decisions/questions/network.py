@@ -189,6 +189,7 @@ _EGRESS_DECISIONS: Final = (
         applies=lambda d: (
             uses_kops(d) and has_private_nodes(d) and d.network.nat.mode == NatMode.SINGLE
         ),
+        one_way="With eksctl, a cluster cannot become fully private, or stop being so.",
         source="kops v1.36.2 validation validateSubnet",
     ),
     Decision(

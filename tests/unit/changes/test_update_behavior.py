@@ -59,6 +59,14 @@ def test_behavior_in_each_direction(tool, path, old, new, forward, back):
     assert get_update_behavior(after, before, path) is back
 
 
+def test_a_nat_gateway_id_that_switches_a_fully_private_cluster_needs_a_new_one():
+    path = "network.nat.gateway_id"
+    private = paths.replace(load_design("eksctl"), {"network.nat.mode": "none"})
+    with_gateway = paths.replace(private, {path: "nat-0123456789abcdef0"})
+    assert get_update_behavior(private, with_gateway, path) is NEW_CLUSTER
+    assert get_update_behavior(with_gateway, private, path) is NEW_CLUSTER
+
+
 def test_kops_can_grow_the_control_plane_into_more_zones():
     three = paths.replace(load_design("kops"), {"control_plane.zones": [A, B, C]})
     single = {"control_plane.zones": [A], "control_plane.count": 1, "etcd.members": 1}
@@ -82,7 +90,6 @@ def test_a_question_explains_its_irreversibility_if_the_table_has_such_a_row():
         ("control_plane.api_scheme", ["kops"]),
         ("network.cni", ["kops", "eksctl"]),
         ("control_plane.endpoint.public", []),
-        ("network.nat.gateway_id", []),
         ("load_balancing.ingress", []),
     ],
 )
